@@ -7,8 +7,8 @@ import io.coffer.gateway.auth.RequestSigner;
 import io.coffer.gateway.auth.Secret;
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.request.ParsedRequest;
 import io.coffer.gateway.request.QueryParameters;
+import io.coffer.gateway.request.Request;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -50,7 +50,7 @@ final class AdminIT {
     private static int s3(StoreProcess store, String accessKey, String secretKey, String method, String path)
             throws IOException, InterruptedException {
         URI s3 = store.s3();
-        ParsedRequest request = new ParsedRequest(
+        Request request = new Request(
                 method, path, path, QueryParameters.EMPTY, Headers.of("Host", s3.getHost() + ":" + s3.getPort()), null);
         HttpRequest.Builder http =
                 HttpRequest.newBuilder(s3.resolve(path)).method(method, HttpRequest.BodyPublishers.noBody());

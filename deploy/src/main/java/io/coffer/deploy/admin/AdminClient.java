@@ -6,8 +6,8 @@ import io.coffer.gateway.auth.Secret;
 import io.coffer.gateway.auth.UriEncoding;
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.request.ParsedRequest;
 import io.coffer.gateway.request.QueryParameters;
+import io.coffer.gateway.request.Request;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -132,7 +132,7 @@ public final class AdminClient implements AutoCloseable {
     private @Nullable JsonNode call(String method, String path, QueryParameters query, String body)
             throws AdminFailure {
         byte[] content = body.getBytes(StandardCharsets.UTF_8);
-        ParsedRequest toSign = new ParsedRequest(method, path, path, query, Headers.of("Host", authority()), null);
+        Request toSign = new Request(method, path, path, query, Headers.of("Host", authority()), null);
         String encoded = UriEncoding.path(path) + (query.list().isEmpty() ? "" : '?' + RequestSigner.encode(query));
         HttpRequest.Builder request = HttpRequest.newBuilder(server.resolve(encoded))
                 .timeout(TIMEOUT)

@@ -5,8 +5,8 @@ import io.coffer.gateway.auth.RequestSigner;
 import io.coffer.gateway.auth.UriEncoding;
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.request.ParsedRequest;
 import io.coffer.gateway.request.QueryParameters;
+import io.coffer.gateway.request.Request;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
@@ -115,7 +115,7 @@ final class S3Requests implements AutoCloseable {
                         body.length == 0 && !method.equals("PUT")
                                 ? HttpRequest.BodyPublishers.noBody()
                                 : HttpRequest.BodyPublishers.ofByteArray(body));
-        ParsedRequest toSign = new ParsedRequest(method, path, path, query, headers, null);
+        Request toSign = new Request(method, path, path, query, headers, null);
         for (Header line : signer.sign(toSign, sha256, clock.millis()).headers()) {
             if (!line.name().equals("Host")) {
                 request.header(line.name(), line.value());

@@ -13,8 +13,7 @@ import io.coffer.gateway.auth.Credential;
 import io.coffer.gateway.auth.Secret;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.request.ParsedRequest;
-import io.coffer.gateway.request.RequestLine;
+import io.coffer.gateway.request.Request;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -78,15 +77,8 @@ final class AdminCommandTest {
         String answer;
         int status = 200;
         try {
-            RequestLine line = RequestLine.parse(target);
             authenticator.authenticate(
-                    new ParsedRequest(
-                            exchange.getRequestMethod(),
-                            line.path(),
-                            line.rawPath(),
-                            line.query(),
-                            headers.build(),
-                            null),
+                    Request.parse(exchange.getRequestMethod(), target, headers.build(), null),
                     System.currentTimeMillis());
             requests.add(body.isEmpty() ? request : request + " " + body);
             answer = answers.getOrDefault(request, "");

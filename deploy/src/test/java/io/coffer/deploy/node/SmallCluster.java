@@ -9,8 +9,8 @@ import io.coffer.gateway.auth.RequestSigner;
 import io.coffer.gateway.auth.Secret;
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.request.ParsedRequest;
 import io.coffer.gateway.request.QueryParameters;
+import io.coffer.gateway.request.Request;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -246,8 +246,8 @@ final class SmallCluster implements AutoCloseable {
     /** A signed S3 request. */
     HttpResponse<byte[]> request(String method, String path, byte[] body, Header... more)
             throws IOException, InterruptedException {
-        ParsedRequest toSign = new ParsedRequest(
-                method, path, path, QueryParameters.EMPTY, Headers.of("Host", s3.getAuthority()), null);
+        Request toSign =
+                new Request(method, path, path, QueryParameters.EMPTY, Headers.of("Host", s3.getAuthority()), null);
         HttpRequest.Builder request = HttpRequest.newBuilder(s3.resolve(path))
                 .timeout(Duration.ofSeconds(30))
                 .method(method, HttpRequest.BodyPublishers.ofByteArray(body));

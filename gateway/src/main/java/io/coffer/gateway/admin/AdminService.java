@@ -19,8 +19,7 @@ import io.coffer.gateway.payload.ObjectBodies;
 import io.coffer.gateway.payload.ObjectBody;
 import io.coffer.gateway.request.Authentication;
 import io.coffer.gateway.request.Identity;
-import io.coffer.gateway.request.ParsedRequest;
-import io.coffer.gateway.request.RequestLine;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.rewrap.KeyRewraps;
 import io.coffer.gateway.s3.RequestIds;
 import io.coffer.gateway.s3.operation.bucket.NewBuckets;
@@ -246,10 +245,10 @@ public final class AdminService implements ExchangeHandler {
 
     private Answer answer(Exchange exchange) throws AdminException, RefusedException, RequestException, IOException {
         RequestHead head = exchange.head();
-        RequestLine line = RequestLine.parse(head.target());
+        Request request = Request.parse(head.method(), head.target(), head.headers(), null);
         boolean reads = head.method().equals("GET") || head.method().equals("HEAD");
         if (reads) {
-            Optional<HealthService.Answer> said = health.at(line.path());
+            Optional<HealthService.Answer> said = health.at(request.path());
             if (said.isPresent()) {
                 return new Answer(
                         said.get().status(),
@@ -257,26 +256,23 @@ public final class AdminService implements ExchangeHandler {
                         StandardCharsets.UTF_8.encode(said.get().text()));
             }
         }
-        return api(exchange, line);
+        return api(exchange, request);
     }
 
-    private Answer api(Exchange exchange, RequestLine line)
+    private Answer api(Exchange exchange, Request request)
             throws AdminException, RefusedException, RequestException, IOException {
         RequestHead head = exchange.head();
-        Authentication authentication = parts.authenticator()
-                .authenticate(
-                        new ParsedRequest(
-                                head.method(), line.path(), line.rawPath(), line.query(), head.headers(), null),
-                        parts.clock().millis());
+        Authentication authentication =
+                parts.authenticator().authenticate(request, parts.clock().millis());
         if (!(authentication.identity() instanceof Identity.Signed who)
                 || !who.account().root()) {
             throw new AdminException(403, "AccessDenied", "the admin interface wants a key of the root account");
         }
-        List<String> segments = Arrays.asList(line.path().substring(1).split("/", -1));
+        List<String> segments = Arrays.asList(request.path().substring(1).split("/", -1));
         List<String> path = segments.subList(1, segments.size());
         AdminOperations.Operation operation = find(head.method(), segments.getFirst(), path);
         String body = read(ObjectBodies.open(exchange.body(), authentication.payload(), head.headers()));
-        Object document = operation.run(new AdminRequest(who, path, line.query(), body, Json.MAPPER));
+        Object document = operation.run(new AdminRequest(who, path, request.query(), body, Json.MAPPER));
         if (document == null) {
             return new Answer(204, "", ByteBuffer.allocate(0));
         }

@@ -5,8 +5,8 @@ import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.form.FormFields;
 import io.coffer.gateway.request.Authentication;
 import io.coffer.gateway.request.Identity;
-import io.coffer.gateway.request.ParsedRequest;
 import io.coffer.gateway.request.QueryParameters;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.request.SenderCheck;
 import java.util.List;
 
@@ -37,7 +37,7 @@ public final class Authenticator implements SenderCheck {
     }
 
     @Override
-    public Authentication authenticate(ParsedRequest request, long nowMillis) throws RequestException {
+    public Authentication authenticate(Request request, long nowMillis) throws RequestException {
         List<String> authorizations = request.headers().all("authorization");
         String authorization = authorizations.isEmpty() ? "" : authorizations.getFirst();
         return switch (formOf(authorizations, request.query())) {
@@ -51,8 +51,8 @@ public final class Authenticator implements SenderCheck {
     }
 
     /** Parameters that stand for headers are signed as headers; if they aren't signed so, they mean nothing. */
-    private Authentication verifyV2Link(ParsedRequest request, long nowMillis) throws RequestException {
-        ParsedRequest withHeaders = QueryHeaders.ofV2Link(request);
+    private Authentication verifyV2Link(Request request, long nowMillis) throws RequestException {
+        Request withHeaders = QueryHeaders.ofV2Link(request);
         if (withHeaders != null) {
             try {
                 return v2.verifyQuery(withHeaders, nowMillis);
@@ -66,7 +66,7 @@ public final class Authenticator implements SenderCheck {
     }
 
     @Override
-    public Identity authenticateForm(ParsedRequest request, FormFields fields, long nowMillis) throws RequestException {
+    public Identity authenticateForm(Request request, FormFields fields, long nowMillis) throws RequestException {
         List<String> authorizations = request.headers().all("authorization");
         if (formOf(authorizations, request.query()) != Form.ANONYMOUS) {
             throw AuthErrors.severalMechanisms(authorizations.isEmpty() ? "" : scheme(authorizations.getFirst()));

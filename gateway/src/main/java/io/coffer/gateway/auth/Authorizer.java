@@ -14,7 +14,7 @@ import io.coffer.gateway.access.policy.Principal;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.request.AccessCheck;
-import io.coffer.gateway.request.AccessRequest;
+import io.coffer.gateway.request.AccessQuestion;
 import io.coffer.gateway.request.Identity;
 import io.coffer.gateway.request.Permit;
 import io.coffer.gateway.request.Target;
@@ -65,7 +65,7 @@ public final class Authorizer implements AccessCheck {
      * @throws RequestException when what decides can't be told now
      */
     @Override
-    public @Nullable Permit ask(AccessRequest request) throws RequestException {
+    public @Nullable Permit ask(AccessQuestion request) throws RequestException {
         try {
             return require(request);
         } catch (RequestException e) {
@@ -82,7 +82,7 @@ public final class Authorizer implements AccessCheck {
      * @throws RequestException also when what decides can't be told now
      */
     @Override
-    public Permit require(AccessRequest request) throws RequestException {
+    public Permit require(AccessQuestion request) throws RequestException {
         if (request.actions().isEmpty()) {
             throw denied("nothing says which permission it takes");
         }
@@ -118,7 +118,7 @@ public final class Authorizer implements AccessCheck {
 
     /** AccessDenied when no part of the request can be allowed, whatever it will turn out to act on. */
     @Override
-    public Permit requirePossible(AccessRequest request) throws RequestException {
+    public Permit requirePossible(AccessQuestion request) throws RequestException {
         Bucket bucket = request.bucket();
         boolean possible = bucket != null
                 && (isOwner(request, bucket)
@@ -130,14 +130,14 @@ public final class Authorizer implements AccessCheck {
         return Permit.ANY;
     }
 
-    private static boolean isOwner(AccessRequest request, Bucket bucket) {
+    private static boolean isOwner(AccessQuestion request, Bucket bucket) {
         return request.identity() instanceof Identity.Signed signed
                 && signed.accountId().equals(bucket.owner());
     }
 
     /** Whether who asks for what isn't there may be told so: only who may list the bucket. */
     @Override
-    public boolean mayKnowWhatIsMissing(AccessRequest request) throws RequestException {
+    public boolean mayKnowWhatIsMissing(AccessQuestion request) throws RequestException {
         Bucket bucket = request.bucket();
         return bucket == null || ask(request.withActions(LIST, new Target.BucketTarget(bucket.name()))) != null;
     }
@@ -148,7 +148,7 @@ public final class Authorizer implements AccessCheck {
      * @param hindrances what kept rules that would allow it from counting, for people
      */
     private record Case(
-            AccessRequest request,
+            AccessQuestion request,
             Bucket bucket,
             boolean owner,
             @Nullable BucketPolicy policy,

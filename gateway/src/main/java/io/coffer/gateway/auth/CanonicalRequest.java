@@ -2,8 +2,8 @@ package io.coffer.gateway.auth;
 
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.request.ParsedRequest;
 import io.coffer.gateway.request.QueryParameters;
+import io.coffer.gateway.request.Request;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,7 +30,7 @@ final class CanonicalRequest {
      * @param signedHeaders lower-case names in ascending order
      * @param payload the value of {@code x-amz-content-sha256}
      */
-    static String of(ParsedRequest request, List<String> signedHeaders, String payload) {
+    static String of(Request request, List<String> signedHeaders, String payload) {
         StringBuilder out = new StringBuilder(TYPICAL_LENGTH);
         out.append(request.method()).append('\n');
         out.append(UriEncoding.path(request.path())).append('\n');

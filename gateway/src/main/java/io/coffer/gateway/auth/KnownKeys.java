@@ -2,7 +2,7 @@ package io.coffer.gateway.auth;
 
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
-import io.coffer.gateway.request.ParsedRequest;
+import io.coffer.gateway.request.Request;
 
 /** Finds the credential that a signature claims, and refuses those that may not be used. */
 final class KnownKeys {
@@ -39,7 +39,7 @@ final class KnownKeys {
     }
 
     /** All keys are permanent ones, and those take no session token. Some clients send an empty one beside them, which is none. */
-    static void refuseToken(ParsedRequest request) throws RequestException {
+    static void refuseToken(Request request) throws RequestException {
         String token = request.headers().first("x-amz-security-token");
         if (token == null) {
             token = request.query().first("X-Amz-Security-Token");

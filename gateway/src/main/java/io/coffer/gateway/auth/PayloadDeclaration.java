@@ -3,7 +3,7 @@ package io.coffer.gateway.auth;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.payload.ChunkSigner;
 import io.coffer.gateway.payload.PayloadCheck;
-import io.coffer.gateway.request.ParsedRequest;
+import io.coffer.gateway.request.Request;
 import java.util.Locale;
 import java.util.function.Supplier;
 
@@ -50,7 +50,7 @@ final class PayloadDeclaration {
     }
 
     /** The declaration of a request that has no key of version 4, and so can't have signed its chunks. */
-    static PayloadCheck withoutKey(ParsedRequest request) throws RequestException {
+    static PayloadCheck withoutKey(Request request) throws RequestException {
         String value = request.headers().first(HEADER);
         if (value == null || isRead(request)) {
             return PayloadCheck.UNSIGNED;
@@ -65,7 +65,7 @@ final class PayloadDeclaration {
     }
 
     /** Whether nobody looks at the declaration, unless it is part of what was signed. */
-    static boolean isRead(ParsedRequest request) {
+    static boolean isRead(Request request) {
         return request.method().equals("GET") || request.method().equals("HEAD");
     }
 

@@ -3,8 +3,8 @@ package io.coffer.gateway.auth;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.request.ParsedRequest;
 import io.coffer.gateway.request.QueryParameters;
+import io.coffer.gateway.request.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -63,7 +63,7 @@ final class QueryHeaders {
      *
      * @return the very same headers when the query adds none
      */
-    static Headers of(ParsedRequest request) throws RequestException {
+    static Headers of(Request request) throws RequestException {
         return merge(request, false);
     }
 
@@ -71,20 +71,12 @@ final class QueryHeaders {
      * A link of version 2 whose query adds headers, with them in their places: its string to sign has them there, and {@code Content-MD5} too.
      * Null for other links.
      */
-    static @Nullable ParsedRequest ofV2Link(ParsedRequest request) throws RequestException {
+    static @Nullable Request ofV2Link(Request request) throws RequestException {
         Headers headers = merge(request, true);
-        return headers == request.headers()
-                ? null
-                : new ParsedRequest(
-                        request.method(),
-                        request.path(),
-                        request.rawPath(),
-                        request.query(),
-                        headers,
-                        request.hostBucket());
+        return headers == request.headers() ? null : request.withHeaders(headers);
     }
 
-    private static Headers merge(ParsedRequest request, boolean md5) throws RequestException {
+    private static Headers merge(Request request, boolean md5) throws RequestException {
         List<Header> given = new ArrayList<>(0);
         for (QueryParameters.Parameter parameter : request.query().list()) {
             String name = parameter.name().toLowerCase(Locale.ROOT);

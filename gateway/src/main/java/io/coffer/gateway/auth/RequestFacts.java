@@ -10,7 +10,7 @@ import io.coffer.gateway.access.policy.PolicyFacts;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.CopySource;
 import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.request.AccessRequest;
+import io.coffer.gateway.request.AccessQuestion;
 import io.coffer.gateway.request.Identity;
 import io.coffer.gateway.request.Permit;
 import io.coffer.gateway.request.QueryParameters;
@@ -57,7 +57,7 @@ final class RequestFacts implements PolicyFacts {
             "s3:PutObjectVersionAcl",
             "s3:PutObjectVersionTagging");
 
-    private final AccessRequest question;
+    private final AccessQuestion question;
     private final Request request;
     private final Bucket bucket;
     private final ResourceFacts resources;
@@ -65,7 +65,7 @@ final class RequestFacts implements PolicyFacts {
     private boolean looked;
     private String action = "";
 
-    RequestFacts(AccessRequest question, Bucket bucket, ResourceFacts resources) {
+    RequestFacts(AccessQuestion question, Bucket bucket, ResourceFacts resources) {
         this.question = question;
         this.request = question.request();
         this.bucket = bucket;
@@ -143,7 +143,7 @@ final class RequestFacts implements PolicyFacts {
             case S3_RESOURCE_ACCOUNT, AWS_RESOURCE_ACCOUNT -> bucket.owner().value();
             case S3_CREATION_OPERATION -> createsObject();
             case AWS_SOURCE_IP -> sourceIp();
-            case S3_TLS_VERSION -> request.tls();
+            case S3_TLS_VERSION -> request.peer().tls();
             case AWS_SECURE_TRANSPORT -> Boolean.toString(request.secure());
             case AWS_CURRENT_TIME -> Instant.ofEpochMilli(request.nowMillis()).toString();
             case AWS_EPOCH_TIME -> Long.toString(TimeUnit.MILLISECONDS.toSeconds(request.nowMillis()));
@@ -342,7 +342,7 @@ final class RequestFacts implements PolicyFacts {
 
     /** Without the interface that the JDK appends to an address that is valid on one link only. */
     private String sourceIp() {
-        String address = request.remote().getAddress().getHostAddress();
+        String address = request.peer().address().getAddress().getHostAddress();
         int scope = address.indexOf('%');
         return scope < 0 ? address : address.substring(0, scope);
     }

@@ -1,8 +1,8 @@
 package io.coffer.gateway.auth;
 
 import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.request.ParsedRequest;
 import io.coffer.gateway.request.QueryParameters;
+import io.coffer.gateway.request.Request;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class RequestSigner {
      * @param request with the Host header; {@code rawPath} and {@code hostBucket} don't matter
      * @param payload SHA-256 in hexadecimal, or one of the words that {@code x-amz-content-sha256} knows
      */
-    public Signed sign(ParsedRequest request, String payload, long nowMillis) {
+    public Signed sign(Request request, String payload, long nowMillis) {
         String time = SignatureTime.isoBasic(nowMillis);
         Headers headers = new Headers.Builder()
                 .addAll(request.headers())
@@ -54,8 +54,7 @@ public final class RequestSigner {
         TreeSet<String> names = new TreeSet<>();
         headers.forEach(line -> names.add(line.name().toLowerCase(Locale.ROOT)));
         List<String> signed = List.copyOf(names);
-        ParsedRequest complete = new ParsedRequest(
-                request.method(), request.path(), request.rawPath(), request.query(), headers, request.hostBucket());
+        Request complete = request.withHeaders(headers);
         DayKey day = dayKey(time);
         String signature = signature(day, complete, signed, payload, time);
         Headers all = new Headers.Builder()
@@ -69,7 +68,7 @@ public final class RequestSigner {
     }
 
     /** The query of a link that carries its signature; every header given must be sent with it. */
-    public QueryParameters presign(ParsedRequest request, long expirySeconds, long nowMillis) {
+    public QueryParameters presign(Request request, long expirySeconds, long nowMillis) {
         String time = SignatureTime.isoBasic(nowMillis);
         DayKey day = dayKey(time);
         TreeSet<String> names = new TreeSet<>();
@@ -82,13 +81,7 @@ public final class RequestSigner {
         parameters.add(new QueryParameters.Parameter("X-Amz-Date", time));
         parameters.add(new QueryParameters.Parameter("X-Amz-Expires", Long.toString(expirySeconds)));
         parameters.add(new QueryParameters.Parameter("X-Amz-SignedHeaders", String.join(";", signed)));
-        ParsedRequest complete = new ParsedRequest(
-                request.method(),
-                request.path(),
-                request.rawPath(),
-                new QueryParameters(parameters),
-                request.headers(),
-                request.hostBucket());
+        Request complete = request.withQuery(new QueryParameters(parameters));
         String sha256 = request.headers().first(PayloadDeclaration.HEADER);
         String signature =
                 signature(day, complete, signed, sha256 == null ? PayloadDeclaration.UNSIGNED : sha256, time);
@@ -96,8 +89,7 @@ public final class RequestSigner {
         return new QueryParameters(parameters);
     }
 
-    private static String signature(
-            DayKey day, ParsedRequest request, List<String> signed, String payload, String time) {
+    private static String signature(DayKey day, Request request, List<String> signed, String payload, String time) {
         return HEX.formatHex(day.key.sign(V4Claim.ALGORITHM
                 + '\n'
                 + time

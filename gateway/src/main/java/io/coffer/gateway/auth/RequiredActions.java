@@ -1,6 +1,6 @@
 package io.coffer.gateway.auth;
 
-import io.coffer.gateway.request.AccessRequest;
+import io.coffer.gateway.request.AccessQuestion;
 import io.coffer.gateway.request.WriteRequest;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -28,12 +28,12 @@ final class RequiredActions {
 
     private RequiredActions() {}
 
-    static Set<String> of(AccessRequest request) {
+    static Set<String> of(AccessQuestion question) {
         Set<String> needed = new LinkedHashSet<>();
-        for (String action : request.actions()) {
-            needed.add(request.versionId() == null ? action : ON_VERSION.getOrDefault(action, action));
+        for (String action : question.actions()) {
+            needed.add(question.versionId() == null ? action : ON_VERSION.getOrDefault(action, action));
         }
-        WriteRequest write = request.request().write();
+        WriteRequest write = question.request().write();
         // A part carries none of this, and a copy's source is only read.
         boolean writes = needed.contains("s3:PutObject");
         if (writes) {
@@ -43,7 +43,7 @@ final class RequiredActions {
             needed.add("s3:GetObject");
         }
         boolean bypassing =
-                "true".equalsIgnoreCase(request.request().headers().first("x-amz-bypass-governance-retention"));
+                "true".equalsIgnoreCase(question.request().headers().first("x-amz-bypass-governance-retention"));
         if (bypassing && needed.stream().anyMatch(OVERRIDABLE::contains)) {
             needed.add("s3:BypassGovernanceRetention");
         }

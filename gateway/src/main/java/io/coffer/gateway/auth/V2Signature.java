@@ -1,8 +1,8 @@
 package io.coffer.gateway.auth;
 
 import io.coffer.gateway.http.Header;
-import io.coffer.gateway.request.ParsedRequest;
 import io.coffer.gateway.request.QueryParameters;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.request.Subresources;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -62,7 +62,7 @@ final class V2Signature {
      *
      * @param date the Date line: empty when x-amz-date tells the time
      */
-    static List<String> ofHeader(ParsedRequest request, String date) {
+    static List<String> ofHeader(Request request, String date) {
         List<String> texts = new ArrayList<>(ofLink(request, date));
         if (YOUNGER.stream().anyMatch(request.query()::contains)) {
             QueryParameters known = new QueryParameters(request.query().list().stream()
@@ -79,7 +79,7 @@ final class V2Signature {
      *
      * @param date the link's expiry
      */
-    static List<String> ofLink(ParsedRequest request, String date) {
+    static List<String> ofLink(Request request, String date) {
         String path = request.rawPath();
         List<String> texts = new ArrayList<>(2);
         texts.add(stringToSign(request, date));
@@ -93,11 +93,11 @@ final class V2Signature {
     }
 
     /** In which each character stands for a byte. */
-    static String stringToSign(ParsedRequest request, String date) {
+    static String stringToSign(Request request, String date) {
         return stringToSign(request, date, request.rawPath());
     }
 
-    private static String stringToSign(ParsedRequest request, String date, String path) {
+    private static String stringToSign(Request request, String date, String path) {
         StringBuilder out = new StringBuilder(256);
         out.append(request.method()).append('\n');
         out.append(orEmpty(request.headers().first("content-md5"))).append('\n');
@@ -116,7 +116,7 @@ final class V2Signature {
         return out.toString();
     }
 
-    private static TreeSet<String> amazonHeaders(ParsedRequest request) {
+    private static TreeSet<String> amazonHeaders(Request request) {
         TreeSet<String> names = new TreeSet<>();
         for (Header line : request.headers()) {
             String name = line.lowerCaseName();

@@ -4,8 +4,8 @@ import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.payload.PayloadCheck;
 import io.coffer.gateway.request.Authentication;
 import io.coffer.gateway.request.Identity;
-import io.coffer.gateway.request.ParsedRequest;
 import io.coffer.gateway.request.QueryParameters;
+import io.coffer.gateway.request.Request;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ final class V2Verifier {
         return query.contains("Signature") || query.contains("AWSAccessKeyId");
     }
 
-    Authentication verifyHeader(String authorization, ParsedRequest request, long nowMillis) throws RequestException {
+    Authentication verifyHeader(String authorization, Request request, long nowMillis) throws RequestException {
         if (settings.sigV2() != SigV2.TRUE) {
             throw AuthErrors.mechanismNotSupported();
         }
@@ -61,7 +61,7 @@ final class V2Verifier {
         return verify(accessKey, signature, request, V2Signature.ofHeader(request, signedDate));
     }
 
-    Authentication verifyQuery(ParsedRequest request, long nowMillis) throws RequestException {
+    Authentication verifyQuery(Request request, long nowMillis) throws RequestException {
         if (settings.sigV2() == SigV2.FALSE) {
             throw AuthErrors.mechanismNotSupported();
         }
@@ -91,7 +91,7 @@ final class V2Verifier {
     }
 
     /** @param signable the strings to sign that a client may have made of the request; an answer shows the first */
-    private Authentication verify(String accessKey, String signature, ParsedRequest request, List<String> signable)
+    private Authentication verify(String accessKey, String signature, Request request, List<String> signable)
             throws RequestException {
         KnownKeys.refuseToken(request);
         Credential credential = keys.require(accessKey);

@@ -7,7 +7,7 @@ import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.payload.PayloadCheck;
 import io.coffer.gateway.request.Authentication;
 import io.coffer.gateway.request.Identity;
-import io.coffer.gateway.request.ParsedRequest;
+import io.coffer.gateway.request.Request;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -29,7 +29,7 @@ final class V4Verifier {
         this.signingKeys = signingKeys;
     }
 
-    Authentication verifyHeader(String authorization, ParsedRequest request, long nowMillis) throws RequestException {
+    Authentication verifyHeader(String authorization, Request request, long nowMillis) throws RequestException {
         V4Claim claim = V4Claim.ofHeader(authorization);
         requireScope(claim);
         String payload = request.headers().first(PayloadDeclaration.HEADER);
@@ -56,7 +56,7 @@ final class V4Verifier {
         return verify(claim, request, signedTime, payload);
     }
 
-    Authentication verifyQuery(ParsedRequest request, long nowMillis) throws RequestException {
+    Authentication verifyQuery(Request request, long nowMillis) throws RequestException {
         V4Claim claim = V4Claim.ofQuery(request.query());
         requireScope(claim);
         String sentTime = text(request.query().first("X-Amz-Date"));
@@ -139,8 +139,7 @@ final class V4Verifier {
         }
     }
 
-    private Authentication verify(V4Claim claim, ParsedRequest request, String time, String payload)
-            throws RequestException {
+    private Authentication verify(V4Claim claim, Request request, String time, String payload) throws RequestException {
         requireSigned(claim, request.headers());
         KnownKeys.refuseToken(request);
         CredentialScope scope = claim.scope();

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds a request's body, and its end, in what the connection receives. Used by one event loop. */
 sealed interface BodyFraming permits FixedLengthFraming, ChunkedFraming {
-    static BodyFraming of(ParsedHead head) {
+    static BodyFraming of(RequestHead head) {
         return head.length() < 0 ? new ChunkedFraming() : new FixedLengthFraming(head.length());
     }
 

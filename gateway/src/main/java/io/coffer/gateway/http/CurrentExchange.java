@@ -17,7 +17,7 @@ final class CurrentExchange {
     private boolean last;
 
     /** @param last whether the connection ends behind the answer */
-    CurrentExchange(HttpExchange exchange, ParsedHead head, boolean last) {
+    CurrentExchange(HttpExchange exchange, RequestHead head, boolean last) {
         this.exchange = exchange;
         this.framing = BodyFraming.of(head);
         this.continueDue = head.expectContinue();

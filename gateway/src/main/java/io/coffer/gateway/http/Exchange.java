@@ -7,6 +7,8 @@ import java.nio.ByteBuffer;
 public interface Exchange {
     RequestHead head();
 
+    Peer peer();
+
     RequestBody body();
 
     /** Sends a whole response, head and body in one write. For a HEAD request give the body's length by {@link #respondHead}. */

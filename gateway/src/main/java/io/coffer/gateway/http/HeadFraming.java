@@ -13,14 +13,14 @@ final class HeadFraming {
 
     private HeadFraming() {}
 
-    static ParsedHead of(String method, String target, int minorVersion, Headers headers) throws HttpFaultException {
+    static RequestHead of(String method, String target, int minorVersion, Headers headers) throws HttpFaultException {
         boolean chunked = isChunked(headers, minorVersion);
         long length = chunked ? -1 : contentLength(headers);
         if (chunked && headers.contains("content-length")) {
             throw new HttpFaultException(HttpFault.MALFORMED);
         }
         requireHost(headers, minorVersion);
-        return new ParsedHead(
+        return new RequestHead(
                 method,
                 originForm(method, target, headers),
                 minorVersion,

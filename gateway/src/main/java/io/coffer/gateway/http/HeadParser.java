@@ -53,7 +53,7 @@ final class HeadParser {
 
     /** Takes bytes up to the head's end, and returns the head once it is whole; then begins anew. */
     @Nullable
-    ParsedHead parse(ByteBuf in) throws HttpFaultException {
+    RequestHead parse(ByteBuf in) throws HttpFaultException {
         while (in.isReadable()) {
             int take = Math.min(in.readableBytes(), room());
             in.readBytes(bytes, size, take);
@@ -61,7 +61,7 @@ final class HeadParser {
             int end = scan();
             if (end >= 0) {
                 in.readerIndex(in.readerIndex() - (size - end));
-                ParsedHead head = head();
+                RequestHead head = head();
                 reset();
                 return head;
             }
@@ -141,7 +141,7 @@ final class HeadParser {
         return false;
     }
 
-    private ParsedHead head() throws HttpFaultException {
+    private RequestHead head() throws HttpFaultException {
         int start = 2 * leadingEmptyLines;
         int end = lineEnds[0];
         int methodEnd = start;

@@ -232,7 +232,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
                         if (!parser.started()) {
                             setDeadline(context.limits().head().timeout());
                         }
-                        ParsedHead head = parser.parse(in);
+                        RequestHead head = parser.parse(in);
                         if (head != null) {
                             beginExchange(head);
                         }
@@ -299,15 +299,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
 
     // A request
 
-    private void beginExchange(ParsedHead head) {
+    private void beginExchange(RequestHead head) {
         Peer client = peer == null ? Peer.of(netty().channel()) : peer;
         peer = client;
         InboundBody body = new InboundBody(
                 this, head.length(), head.expectContinue(), context.limits().body(), context.budget());
-        RequestHead request = new RequestHead(
-                head.method(), head.target(), head.protocol(), head.headers(), client.address(), client.tls());
         CurrentExchange next = new CurrentExchange(
-                new HttpExchange(this, request, head, body),
+                new HttpExchange(this, head, client, body),
                 head,
                 !head.keepAlive() || draining || connections.retiring());
         current = next;
@@ -422,7 +420,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
                 open.endConnection();
             }
         }
-        output().send(head, open.isLast(), sender.parsed().minorVersion(), pieces);
+        output().send(head, open.isLast(), sender.head().minorVersion(), pieces);
         if (last && sender.wireDone()) {
             exchangeOver(sender);
         }

@@ -20,7 +20,7 @@ final class HttpExchange implements Exchange, Runnable {
 
     private final HttpConnection connection;
     private final RequestHead head;
-    private final ParsedHead parsed;
+    private final Peer peer;
     private final InboundBody body;
 
     // The handler's thread only.
@@ -33,10 +33,10 @@ final class HttpExchange implements Exchange, Runnable {
     /** The event loop only. */
     private boolean wireDone;
 
-    HttpExchange(HttpConnection connection, RequestHead head, ParsedHead parsed, InboundBody body) {
+    HttpExchange(HttpConnection connection, RequestHead head, Peer peer, InboundBody body) {
         this.connection = connection;
         this.head = head;
-        this.parsed = parsed;
+        this.peer = peer;
         this.body = body;
     }
 
@@ -75,10 +75,6 @@ final class HttpExchange implements Exchange, Runnable {
         return parts.decrementAndGet() == 0;
     }
 
-    ParsedHead parsed() {
-        return parsed;
-    }
-
     InboundBody inbound() {
         return body;
     }
@@ -86,6 +82,11 @@ final class HttpExchange implements Exchange, Runnable {
     @Override
     public RequestHead head() {
         return head;
+    }
+
+    @Override
+    public Peer peer() {
+        return peer;
     }
 
     @Override
@@ -125,7 +126,7 @@ final class HttpExchange implements Exchange, Runnable {
     public ResponseSink begin(ResponseHead response, long length) throws IOException {
         answer();
         boolean noContent = hasNoContent(response);
-        boolean chunked = length < 0 && parsed.minorVersion() > 0 && !noContent;
+        boolean chunked = length < 0 && head.minorVersion() > 0 && !noContent;
         EncodedHead encoded;
         if (noContent) {
             encoded = encodeBodiless(response, length);

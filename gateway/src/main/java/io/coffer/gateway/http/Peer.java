@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The client of a connection, behind whatever load balancer has told of it.
  *
+ * @param address the socket's peer, or the client that a configured load balancer has named; never taken from a header
  * @param tls the version of TLS that it uses, as policies write it ({@code 1.3}); null when it uses none
  */
-record Peer(InetSocketAddress address, @Nullable String tls) {
+public record Peer(InetSocketAddress address, @Nullable String tls) {
     private static final String PROTOCOL = "TLSv";
 
     /** Of a connection that has sent its first request: nothing of this changes any more. */

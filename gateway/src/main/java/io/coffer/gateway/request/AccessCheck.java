@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
  */
 public interface AccessCheck {
     /** AccessDenied unless the request is allowed. */
-    Permit require(AccessRequest request) throws RequestException;
+    Permit require(AccessQuestion question) throws RequestException;
 
     /** The same for who goes on without it; null when it isn't allowed. */
     @Nullable
-    Permit ask(AccessRequest request) throws RequestException;
+    Permit ask(AccessQuestion question) throws RequestException;
 
     /** AccessDenied when no part of the request can be allowed, whatever it will turn out to act on. */
-    Permit requirePossible(AccessRequest request) throws RequestException;
+    Permit requirePossible(AccessQuestion question) throws RequestException;
 
     /** Whether who asks for what isn't there may be told so. */
-    boolean mayKnowWhatIsMissing(AccessRequest request) throws RequestException;
+    boolean mayKnowWhatIsMissing(AccessQuestion question) throws RequestException;
 }

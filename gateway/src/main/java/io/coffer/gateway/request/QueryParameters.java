@@ -1,5 +1,6 @@
 package io.coffer.gateway.request;
 
+import io.coffer.gateway.error.RequestException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -13,10 +14,40 @@ public final class QueryParameters {
 
     public static final QueryParameters EMPTY = new QueryParameters(List.of());
 
+    /** More parameters than any request of S3 has. */
+    private static final int MAX_PARAMETERS = 256;
+
     private final List<Parameter> parameters;
 
     public QueryParameters(List<Parameter> parameters) {
         this.parameters = List.copyOf(parameters);
+    }
+
+    /** Decodes the query that begins at {@code start} of a request target. */
+    static QueryParameters parse(String target, int start) throws RequestException {
+        List<Parameter> parameters = new ArrayList<>(4);
+        int at = start;
+        while (at < target.length()) {
+            int ampersand = target.indexOf('&', at);
+            int end = ampersand < 0 ? target.length() : ampersand;
+            if (end > at) {
+                if (parameters.size() == MAX_PARAMETERS) {
+                    throw PercentDecoding.invalid(target);
+                }
+                parameters.add(parameter(target, at, end));
+            }
+            at = end + 1;
+        }
+        return new QueryParameters(parameters);
+    }
+
+    private static Parameter parameter(String target, int from, int to) throws RequestException {
+        int equals = target.indexOf('=', from);
+        if (equals < 0 || equals >= to) {
+            return new Parameter(PercentDecoding.component(target, from, to), "");
+        }
+        return new Parameter(
+                PercentDecoding.component(target, from, equals), PercentDecoding.component(target, equals + 1, to));
     }
 
     /** The first value of that name, or null when the parameter is absent. */

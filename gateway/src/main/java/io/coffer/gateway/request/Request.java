@@ -1,47 +1,270 @@
 package io.coffer.gateway.request;
 
+import io.coffer.common.metadata.Bucket;
+import io.coffer.gateway.error.RequestError;
+import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.header.Keys;
 import io.coffer.gateway.http.Headers;
-import java.net.InetSocketAddress;
+import io.coffer.gateway.http.Peer;
+import io.coffer.gateway.payload.ObjectBody;
+import io.coffer.gateway.payload.PayloadCheck;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request whose sender is known: what its head says after it was decoded, or an HTML form in its place. Permissions, policies and operations
- * all look at this.
+ * A request, from the moment its head is decoded until it is answered. Signatures, policies and operations all read this one type.
  *
- * @param id what the client sees as {@code x-amz-request-id}
- * @param headers those that were sent, and those that a form or a signed query stands for
- * @param remote the client's address; never taken from a header
- * @param tls the version of TLS; null without
- * @param nowMillis the gateway's clock at arrival
- * @param write what it asks for if it writes
+ * <p>More becomes known in two steps, each of which returns a new instance: {@link #authenticated} adds the sender, and {@link #authorized}
+ * adds the access decision. Asking for something before its step throws {@link IllegalStateException}, so that a skipped step can never be
+ * mistaken for an anonymous sender or for a permission. Used by the request's own thread.
  */
-public record Request(
-        String id,
-        String method,
-        Target target,
-        QueryParameters query,
-        Headers headers,
-        Identity identity,
-        InetSocketAddress remote,
-        @Nullable String tls,
-        long nowMillis,
-        WriteRequest write) {
+public final class Request {
+    private final String method;
+    private final Address address;
+    private final QueryParameters query;
+    private final Headers headers;
+    private final @Nullable Sender sender;
+    private final @Nullable Decision decision;
+    private final @Nullable ObjectBody body;
 
-    public Request(
-            String id,
-            String method,
+    private record Address(
             Target target,
+            String path,
+            String rawPath,
+            @Nullable String hostBucket) {}
+
+    private record Sender(
+            String requestId, Identity identity, PayloadCheck payload, Peer peer, long nowMillis, WriteRequest write) {}
+
+    private record Decision(@Nullable Bucket bucket, Permit permit) {}
+
+    /** Makes a request whose sender is not known yet, or one that is about to be signed. */
+    public Request(
+            String method,
+            String path,
+            String rawPath,
             QueryParameters query,
             Headers headers,
-            Identity identity,
-            InetSocketAddress remote,
-            @Nullable String tls,
-            long nowMillis) {
-        this(id, method, target, query, headers, identity, remote, tls, nowMillis, new WriteRequest(headers));
+            @Nullable String hostBucket) {
+        this(
+                method,
+                new Address(Target.of(path, hostBucket), path, rawPath, hostBucket),
+                query,
+                headers,
+                null,
+                null,
+                null);
     }
 
-    /** Whether nobody on the way could read it. */
+    private Request(
+            String method,
+            Address address,
+            QueryParameters query,
+            Headers headers,
+            @Nullable Sender sender,
+            @Nullable Decision decision,
+            @Nullable ObjectBody body) {
+        this.method = method;
+        this.address = address;
+        this.query = query;
+        this.headers = headers;
+        this.sender = sender;
+        this.decision = decision;
+        this.body = body;
+    }
+
+    /**
+     * Decodes a request target as it was sent. The path is not normalised: {@code //}, {@code .} and {@code ..} stay as they are.
+     *
+     * @throws RequestException InvalidURI, if the target doesn't begin with a slash or isn't percent-encoded UTF-8
+     */
+    public static Request parse(String method, String target, Headers headers, @Nullable String hostBucket)
+            throws RequestException {
+        if (!target.startsWith("/")) {
+            throw PercentDecoding.invalid(target);
+        }
+        int question = target.indexOf('?');
+        String rawPath = question < 0 ? target : target.substring(0, question);
+        QueryParameters query = question < 0 ? QueryParameters.EMPTY : QueryParameters.parse(target, question + 1);
+        return new Request(method, PercentDecoding.path(rawPath), rawPath, query, headers, hostBucket);
+    }
+
+    /** Returns a request with other parameters, which has to be authenticated anew. */
+    public Request withQuery(QueryParameters other) {
+        return new Request(method, address, other, headers, null, null, null);
+    }
+
+    /** Returns a request with other headers, which has to be authenticated anew. */
+    public Request withHeaders(Headers others) {
+        return new Request(method, address, query, others, null, null, null);
+    }
+
+    /** Returns the request for an object in this request's bucket that an HTML form stands for. It has to be authenticated anew. */
+    public Request withKey(String key) {
+        Address object =
+                new Address(new Target.ObjectTarget(bucket(), key), "/" + bucket() + "/" + key, rawPath(), null);
+        return new Request(method, object, QueryParameters.EMPTY, headers, null, null, null);
+    }
+
+    /** Adds the sender. From here on the headers are those that the authentication vouches for, without the empty ones. */
+    public Request authenticated(String id, Authentication who, Peer peer, long nowMillis) {
+        Headers given = GivenHeaders.of(method, who.headers());
+        Sender known = new Sender(id, who.identity(), who.payload(), peer, nowMillis, new WriteRequest(given));
+        return new Request(method, address, query, given, known, null, body);
+    }
+
+    /** Adds the access decision, and the bucket as that decision saw it. */
+    public Request authorized(@Nullable Bucket bucket, Permit permit) {
+        return new Request(method, address, query, headers, sender(), new Decision(bucket, permit), body);
+    }
+
+    /** Replaces the decision by a later one about the same bucket. */
+    public Request with(Permit permit) {
+        return authorized(authorizedBucket(), permit);
+    }
+
+    public Request withBody(ObjectBody opened) {
+        return new Request(method, address, query, headers, sender, decision, opened);
+    }
+
+    // Known from the head
+
+    public String method() {
+        return method;
+    }
+
+    public Target target() {
+        return address.target();
+    }
+
+    /** The decoded path. Signature version 4 signs its canonical encoding. */
+    public String path() {
+        return address.path();
+    }
+
+    /** The path as it was sent, without the query. Signature version 2 signs this. */
+    public String rawPath() {
+        return address.rawPath();
+    }
+
+    /** The bucket that the host name stands for, or null with path style. */
+    public @Nullable String hostBucket() {
+        return address.hostBucket();
+    }
+
+    /** The path in path style, whichever style the client used. Error documents name it. */
+    public String resource() {
+        return hostBucket() == null ? path() : '/' + hostBucket() + path();
+    }
+
+    public QueryParameters query() {
+        return query;
+    }
+
+    public Headers headers() {
+        return headers;
+    }
+
+    /** The bucket of a bucket or object target. */
+    public String bucket() {
+        return known(target().bucketName(), "a service request has no bucket");
+    }
+
+    /** The key of an object target. */
+    public String key() {
+        if (target() instanceof Target.ObjectTarget(String bucket, String key)) {
+            return key;
+        }
+        throw new IllegalStateException("not an object request");
+    }
+
+    // Known after authentication
+
+    /** What the client sees as {@code x-amz-request-id}. */
+    public String id() {
+        return sender().requestId();
+    }
+
+    public Identity identity() {
+        return sender().identity();
+    }
+
+    /** What the signature promises about the body. */
+    public PayloadCheck payload() {
+        return sender().payload();
+    }
+
+    public Peer peer() {
+        return sender().peer();
+    }
+
+    /** Whether the client used TLS. */
     public boolean secure() {
-        return tls != null;
+        return peer().tls() != null;
+    }
+
+    /** The gateway's clock when the request arrived. */
+    public long nowMillis() {
+        return sender().nowMillis();
+    }
+
+    /** What the request asks for besides storing its body. */
+    public WriteRequest write() {
+        return sender().write();
+    }
+
+    /** Refuses an anonymous request with AccessDenied, whatever the bucket allows. */
+    public Identity.Signed requireSigned(String refusal) throws RequestException {
+        if (identity() instanceof Identity.Signed signed) {
+            return signed;
+        }
+        throw new RequestException(RequestError.ACCESS_DENIED, refusal);
+    }
+
+    /** The authority that the client used, for URLs in answers; {@code http(s)://host[:port]}. */
+    public String host() {
+        String host = headers().first("host");
+        return (secure() ? "https://" : "http://") + (host == null ? "" : host);
+    }
+
+    /** The object's URL in the form in which the client addressed the bucket; the key is one component, as Amazon writes it in answers. */
+    public String location() {
+        int authority = host().indexOf("//") + 2;
+        boolean virtualHost = host().startsWith(bucket() + ".", authority);
+        return host() + (virtualHost ? "" : "/" + bucket()) + "/" + Keys.urlComponent(key());
+    }
+
+    // Known after authorisation
+
+    /** The target's bucket as the decision saw it; null for the service, and for a bucket that is about to be created. */
+    public @Nullable Bucket authorizedBucket() {
+        return decision().bucket();
+    }
+
+    public Permit permit() {
+        return decision().permit();
+    }
+
+    /** Whether there is a {@link #body}. That of a form is opened early, because the form's fields name the sender. */
+    public boolean isBodyOpen() {
+        return body != null;
+    }
+
+    public ObjectBody body() {
+        return known(body, "the body has not been opened");
+    }
+
+    private Sender sender() {
+        return known(sender, "the request has not been authenticated");
+    }
+
+    private Decision decision() {
+        return known(decision, "the request has not been authorised");
+    }
+
+    private static <T> T known(@Nullable T value, String otherwise) {
+        if (value == null) {
+            throw new IllegalStateException(otherwise);
+        }
+        return value;
     }
 }

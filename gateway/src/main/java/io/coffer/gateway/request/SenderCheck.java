@@ -6,12 +6,12 @@ import io.coffer.gateway.form.FormFields;
 /** Finds out who sent a request, before anything is known of what it asks for. */
 public interface SenderCheck {
     /** @throws RequestException the exact refusal; the caller must not go on */
-    Authentication authenticate(ParsedRequest request, long nowMillis) throws RequestException;
+    Authentication authenticate(Request request, long nowMillis) throws RequestException;
 
     /**
      * Who signed an HTML form: that is told by its fields alone.
      *
      * @throws RequestException the exact refusal, also when the request itself is signed
      */
-    Identity authenticateForm(ParsedRequest request, FormFields fields, long nowMillis) throws RequestException;
+    Identity authenticateForm(Request request, FormFields fields, long nowMillis) throws RequestException;
 }

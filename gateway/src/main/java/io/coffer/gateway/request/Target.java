@@ -27,6 +27,15 @@ public sealed interface Target {
                 : new ObjectTarget(bucket, path.substring(slash + 1));
     }
 
+    /** The name of the bucket; null for the service. */
+    default @Nullable String bucketName() {
+        return switch (this) {
+            case Service() -> null;
+            case BucketTarget(String bucket) -> bucket;
+            case ObjectTarget(String bucket, String _) -> bucket;
+        };
+    }
+
     /** The service itself: {@code GET /}. */
     record Service() implements Target {}
 

@@ -50,6 +50,7 @@ final class Admission {
     /** One request's place. Used by its thread. */
     final class Place implements AutoCloseable {
         private @Nullable Semaphore held;
+        private DocumentMemory.@Nullable Share memory;
 
         private Place() {}
 
@@ -72,12 +73,25 @@ final class Admission {
             if (!next.tryAcquire()) {
                 throw new RequestException(RequestError.SLOW_DOWN);
             }
-            close();
+            leave();
             held = next;
+        }
+
+        /** Takes over the memory of the request's document, and gives back any that was held before. */
+        void holds(DocumentMemory.@Nullable Share share) {
+            if (memory != null) {
+                memory.close();
+            }
+            memory = share;
         }
 
         @Override
         public void close() {
+            leave();
+            holds(null);
+        }
+
+        private void leave() {
             Semaphore last = held;
             if (last != null) {
                 held = null;

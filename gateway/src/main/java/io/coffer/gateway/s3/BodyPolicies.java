@@ -30,13 +30,13 @@ final class BodyPolicies {
         this.documents = documents;
     }
 
-    /** @param call gives back what a document holds when it is answered */
-    ObjectBody open(BodyPolicy policy, RequestBody body, PayloadCheck declared, Request request, Call call)
+    /** @param place gives a document's memory back when the request is answered */
+    ObjectBody open(BodyPolicy policy, RequestBody body, Request request, Admission.Place place)
             throws RequestException, IOException {
         Headers headers = request.headers();
         boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
         // What a read without a body says of one means nothing, as at Amazon.
-        PayloadCheck check = reads && body.length() == 0 ? PayloadCheck.UNSIGNED : declared;
+        PayloadCheck check = reads && body.length() == 0 ? PayloadCheck.UNSIGNED : request.payload();
         ObjectBody opened = ObjectBodies.open(body, check, headers);
         switch (policy) {
             case BodyPolicy.Data() -> {
@@ -53,8 +53,8 @@ final class BodyPolicies {
             }
             case BodyPolicy.Document(int maxBytes) -> {
                 requireAtMost(opened.length(), maxBytes);
-                DocumentMemory.Share memory = documents.share(call.identity());
-                call.holds(memory);
+                DocumentMemory.Share memory = documents.share(request.identity());
+                place.holds(memory);
                 return new DocumentBody(opened, maxBytes, memory);
             }
             case BodyPolicy.None() -> {

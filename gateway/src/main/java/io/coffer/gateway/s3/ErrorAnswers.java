@@ -17,11 +17,11 @@ final class ErrorAnswers {
 
     private ErrorAnswers() {}
 
-    static S3Response of(Throwable failure, Call call) {
-        return of(refusal(failure, call), call);
+    static S3Response of(Throwable failure, Outcome outcome) {
+        return of(refusal(failure, outcome), outcome);
     }
 
-    private static RequestException refusal(Throwable failure, Call call) {
+    private static RequestException refusal(Throwable failure, Outcome outcome) {
         return switch (failure) {
             case RequestException refused -> refused;
             case RequestBodyException broken ->
@@ -30,26 +30,26 @@ final class ErrorAnswers {
                     case TIMEOUT -> new RequestException(RequestError.REQUEST_TIMEOUT);
                 };
             default -> {
-                LOG.error("{} failed", call.operation(), failure);
+                LOG.error("{} failed", outcome.operation(), failure);
                 yield new RequestException(RequestError.INTERNAL_ERROR);
             }
         };
     }
 
-    private static S3Response of(RequestException refusal, Call call) {
+    private static S3Response of(RequestException refusal, Outcome outcome) {
         RequestError error = refusal.error();
-        call.failedWith(refusal);
+        outcome.failedWith(refusal);
         if (error == RequestError.NOT_MODIFIED) {
             return S3Response.empty(error.status(), refusal.headers());
         }
         Map<String, String> details = new LinkedHashMap<>(refusal.details());
-        details.putIfAbsent("Resource", call.resource());
+        details.putIfAbsent("Resource", outcome.resource());
         ErrorDocument document = new ErrorDocument(
                 error.code(),
                 String.valueOf(refusal.getMessage()),
                 details,
-                call.ids().requestId(),
-                call.ids().hostId());
+                outcome.ids().requestId(),
+                outcome.ids().hostId());
         return S3Response.xml(error.status(), headers(refusal), document.toXml());
     }
 

@@ -66,7 +66,7 @@ public final class MinioRequests implements ExchangeHandler {
     /** Whether the host name tells the bucket, so that the whole path is a key. */
     private boolean isOfHostBucket(RequestHead head) {
         try {
-            return parser.parse(head).hostBucket() != null;
+            return parser.parse(head.method(), head.target(), head.headers()).hostBucket() != null;
         } catch (RequestException e) {
             // S3 refuses it in its own words.
             return true;

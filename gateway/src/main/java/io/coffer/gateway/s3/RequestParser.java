@@ -1,9 +1,8 @@
 package io.coffer.gateway.s3;
 
 import io.coffer.gateway.error.RequestException;
-import io.coffer.gateway.http.RequestHead;
-import io.coffer.gateway.request.ParsedRequest;
-import io.coffer.gateway.request.RequestLine;
+import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.request.Request;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -21,10 +20,8 @@ final class RequestParser {
                 .toList();
     }
 
-    ParsedRequest parse(RequestHead head) throws RequestException {
-        RequestLine line = RequestLine.parse(head.target());
-        String hostBucket = hostBucket(head.headers().first("host"));
-        return new ParsedRequest(head.method(), line.path(), line.rawPath(), line.query(), head.headers(), hostBucket);
+    Request parse(String method, String target, Headers headers) throws RequestException {
+        return Request.parse(method, target, headers, hostBucket(headers.first("host")));
     }
 
     private @Nullable String hostBucket(@Nullable String host) {

@@ -38,48 +38,48 @@ final class Responder {
     record Sent(int status, long bytes) {}
 
     /** @throws IOException if the client is gone, or a body that had begun couldn't be finished */
-    Sent send(Exchange exchange, S3Response response, Call call) throws IOException {
+    Sent send(Exchange exchange, S3Response response, Outcome outcome) throws IOException {
         boolean head = exchange.head().method().equals("HEAD");
         int status = response.status();
         switch (response.content()) {
             case Content.Empty() -> {
                 if (head || status == 204 || status == 304) {
-                    exchange.respondHead(head(response, call, false), -1);
+                    exchange.respondHead(head(response, outcome, false), -1);
                 } else {
-                    exchange.respond(head(response, call, false), ByteBuffer.allocate(0));
+                    exchange.respond(head(response, outcome, false), ByteBuffer.allocate(0));
                 }
                 return new Sent(status, 0);
             }
             case Content.Length(long length) -> {
-                exchange.respondHead(head(response, call, false), length);
+                exchange.respondHead(head(response, outcome, false), length);
                 return new Sent(status, 0);
             }
             case Content.Xml(ByteBuffer document) -> {
                 if (head) {
                     // A HEAD request has no room for a document; neither has its length.
-                    exchange.respondHead(head(response, call, true), -1);
+                    exchange.respondHead(head(response, outcome, true), -1);
                     return new Sent(status, 0);
                 }
                 long length = document.remaining();
-                exchange.respond(head(response, call, true), document);
+                exchange.respond(head(response, outcome, true), document);
                 return new Sent(status, length);
             }
             case Content.Stream(long length, S3Response.Body body) -> {
                 try (body;
-                        ResponseSink sink = exchange.begin(head(response, call, false), length)) {
+                        ResponseSink sink = exchange.begin(head(response, outcome, false), length)) {
                     body.writeTo(sink);
                 }
                 return new Sent(status, Math.max(0, length));
             }
             case Content.Slow(S3Response.SlowDocument document) -> {
-                return sendSlow(exchange, response, document, call);
+                return sendSlow(exchange, response, document, outcome);
             }
         }
     }
 
-    private ResponseHead head(S3Response response, Call call, boolean xml) {
-        Headers.Builder headers = call.ids().onto(new Headers.Builder()).add("Server", serverName);
-        headers.addAll(call.answerHeaders());
+    private ResponseHead head(S3Response response, Outcome outcome, boolean xml) {
+        Headers.Builder headers = outcome.ids().onto(new Headers.Builder()).add("Server", serverName);
+        headers.addAll(outcome.answerHeaders());
         headers.addAll(response.headers());
         if (xml && !response.headers().contains("Content-Type")) {
             headers.add("Content-Type", "application/xml");
@@ -91,7 +91,7 @@ final class Responder {
      * The work runs beside the request's thread, which keeps the client waiting with white space. It is waited for even when the client
      * is gone, because a request that is still worked on counts as one.
      */
-    private Sent sendSlow(Exchange exchange, S3Response response, S3Response.SlowDocument document, Call call)
+    private Sent sendSlow(Exchange exchange, S3Response response, S3Response.SlowDocument document, Outcome outcome)
             throws IOException {
         CompletableFuture<S3Response> work = new CompletableFuture<>();
         Work caller = Work.current();
@@ -99,7 +99,7 @@ final class Responder {
             try (Work.Scope scope = caller.enter()) {
                 work.complete(document.make());
             } catch (Exception e) {
-                work.complete(ErrorAnswers.of(e, call));
+                work.complete(ErrorAnswers.of(e, outcome));
             } catch (Error e) {
                 work.completeExceptionally(e);
                 throw e;
@@ -108,9 +108,9 @@ final class Responder {
         try {
             S3Response early = await(work);
             if (early != null) {
-                return send(exchange, early, call);
+                return send(exchange, early, outcome);
             }
-            try (ResponseSink sink = exchange.begin(head(response, call, true), -1)) {
+            try (ResponseSink sink = exchange.begin(head(response, outcome, true), -1)) {
                 sink.write(ByteBuffer.wrap(PROLOGUE));
                 sink.flush();
                 S3Response late = await(work);

@@ -9,23 +9,26 @@ import io.coffer.gateway.client.BucketCache;
 import io.coffer.gateway.client.BucketDocuments;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.form.FormUpload;
 import io.coffer.gateway.header.CopySource;
 import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.http.Exchange;
 import io.coffer.gateway.http.ExchangeHandler;
+import io.coffer.gateway.http.Peer;
 import io.coffer.gateway.http.RequestHead;
 import io.coffer.gateway.payload.ObjectBody;
+import io.coffer.gateway.payload.PayloadCheck;
 import io.coffer.gateway.request.AccessCheck;
-import io.coffer.gateway.request.AccessRequest;
+import io.coffer.gateway.request.AccessQuestion;
 import io.coffer.gateway.request.Authentication;
-import io.coffer.gateway.request.ParsedRequest;
+import io.coffer.gateway.request.Identity;
 import io.coffer.gateway.request.Permit;
 import io.coffer.gateway.request.Request;
 import io.coffer.gateway.request.SenderCheck;
+import io.coffer.gateway.request.Subresources;
 import io.coffer.gateway.request.Target;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -36,9 +39,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way of every S3 request: parse, authenticate, route, authorise, run the operation, send its answer. Nothing is told before the
- * request is authenticated but what a bucket says to web sites, nothing of the body is read before it is authorised but the fields of a
- * form, and everything that goes wrong ends in one place. Thread-safe; each request runs on a virtual thread of its own.
+ * The way of every S3 request: parse, authenticate, route, authorise, run the operation, send its answer. Before authentication, only a
+ * bucket's CORS rules are revealed. Before authorisation, nothing of the body is read except the fields of a form. Everything that goes
+ * wrong ends in one place. Thread-safe; each request runs on a virtual thread of its own.
  */
 public final class S3Service implements ExchangeHandler {
     private static final Logger LOG = LoggerFactory.getLogger(S3Service.class);
@@ -64,7 +67,6 @@ public final class S3Service implements ExchangeHandler {
     private final RequestIds ids;
     private final RequestParser parser;
     private final SenderCheck senders;
-    private final FormArrivals forms;
     private final RouteTable routes;
     private final AccessCheck access;
     private final BucketCache buckets;
@@ -88,7 +90,6 @@ public final class S3Service implements ExchangeHandler {
         this.ids = parts.ids();
         this.parser = new RequestParser(settings.baseDomains());
         this.senders = parts.senders();
-        this.forms = new FormArrivals(parts.senders());
         this.routes = new RouteTable(operations);
         this.access = parts.access();
         this.buckets = parts.buckets();
@@ -112,65 +113,64 @@ public final class S3Service implements ExchangeHandler {
     @Override
     public void handle(Exchange exchange) {
         long start = System.nanoTime();
-        Call call = new Call(ids.next(), admission.arrive());
+        Outcome outcome = new Outcome(ids.next());
         Span span = Tracing.isOn()
                 ? Tracing.begin(
                         "S3", TraceParent.parse(exchange.head().headers().first(TraceParent.HEADER)))
                 : Span.NONE;
-        try (Work.Scope scope = new Work(call.ids().requestId(), span.link()).enter()) {
-            handle(exchange, call, start, span);
+        try (Work.Scope scope = new Work(outcome.ids().requestId(), span.link()).enter()) {
+            handle(exchange, outcome, start, span);
         } finally {
             span.end();
         }
     }
 
-    private void handle(Exchange exchange, Call call, long start, Span span) {
+    private void handle(Exchange exchange, Outcome outcome, long start, Span span) {
         CountedBody body = new CountedBody(exchange.body());
         Responder.Sent sent = new Responder.Sent(0, 0);
         boolean complete = false;
-        try {
-            S3Response response = answer(exchange, body, call);
+        try (Admission.Place place = admission.arrive()) {
+            S3Response response = answer(exchange, body, place, outcome);
             sent = new Responder.Sent(response.status(), 0);
-            sent = responder.send(exchange, response, call);
+            sent = responder.send(exchange, response, outcome);
             complete = true;
         } catch (IOException e) {
-            LOG.debug("{}: the answer broke off", call.operation(), e);
+            LOG.debug("{}: the answer broke off", outcome.operation(), e);
         } catch (RuntimeException e) {
-            LOG.error("{}: the answer broke off", call.operation(), e);
+            LOG.error("{}: the answer broke off", outcome.operation(), e);
         } finally {
-            call.place().close();
-            call.release();
-            observe(exchange.head(), body, call, sent, complete, System.nanoTime() - start);
+            observe(exchange, body, outcome, sent, complete, System.nanoTime() - start);
             if (span.link() != null) {
-                describe(span, exchange.head(), body, call, sent, complete);
+                describe(span, exchange.head(), body, outcome, sent, complete);
             }
         }
     }
 
     private void observe(
-            RequestHead head, CountedBody body, Call call, Responder.Sent sent, boolean complete, long nanos) {
+            Exchange exchange, CountedBody body, Outcome outcome, Responder.Sent sent, boolean complete, long nanos) {
+        RequestHead head = exchange.head();
         if (LOG.isDebugEnabled()) {
             LOG.debug(
                     "{} {} ({}): {}{}, {} bytes in, {} out, {} us",
                     head.method(),
                     head.path(),
-                    call.operation(),
+                    outcome.operation(),
                     sent.status(),
-                    call.error() == null ? "" : " " + call.error().code(),
+                    outcome.error() == null ? "" : " " + outcome.error().code(),
                     body.bytes(),
                     sent.bytes(),
                     nanos / 1000);
         }
         observer.answered(new RequestObserver.Answered(
-                call.ids().requestId(),
-                call.operation(),
+                outcome.ids().requestId(),
+                outcome.operation(),
                 head.method(),
-                call.resource(),
-                call.identity(),
-                head.remote(),
+                outcome.resource(),
+                outcome.identity(),
+                exchange.peer().address(),
                 sent.status(),
-                call.error(),
-                call.why(),
+                outcome.error(),
+                outcome.why(),
                 body.bytes(),
                 sent.bytes(),
                 nanos,
@@ -178,19 +178,19 @@ public final class S3Service implements ExchangeHandler {
     }
 
     private static void describe(
-            Span span, RequestHead head, CountedBody body, Call call, Responder.Sent sent, boolean complete) {
-        span.rename("S3 " + call.operation());
-        span.put("rpc.method", call.operation());
+            Span span, RequestHead head, CountedBody body, Outcome outcome, Responder.Sent sent, boolean complete) {
+        span.rename("S3 " + outcome.operation());
+        span.put("rpc.method", outcome.operation());
         span.put("http.request.method", head.method());
         span.put("http.response.status_code", sent.status());
         span.put("http.request.body.size", body.bytes());
         span.put("http.response.body.size", sent.bytes());
-        span.put("aws.request_id", call.ids().requestId());
-        String bucket = call.bucket();
+        span.put("aws.request_id", outcome.ids().requestId());
+        String bucket = outcome.bucket();
         if (bucket != null) {
             span.put("aws.s3.bucket", bucket);
         }
-        RequestError error = call.error();
+        RequestError error = outcome.error();
         if (error != null) {
             span.put("error.type", error.code());
         }
@@ -200,23 +200,23 @@ public final class S3Service implements ExchangeHandler {
     }
 
     /** The one place where what an operation throws becomes an answer. */
-    private S3Response answer(Exchange exchange, CountedBody body, Call call) {
+    private S3Response answer(Exchange exchange, CountedBody body, Admission.Place place, Outcome outcome) {
         try {
-            call.place().work();
-            S3Response response = run(exchange.head(), body, call);
+            place.work();
+            S3Response response = run(exchange, body, place, outcome);
             if (response.content() instanceof S3Response.Content.Stream(long _, S3Response.Body object)) {
-                beginDownload(call, object);
+                beginDownload(place, object);
             }
             return response;
         } catch (RequestException | IOException | RuntimeException e) {
-            return ErrorAnswers.of(e, call);
+            return ErrorAnswers.of(e, outcome);
         }
     }
 
-    private static void beginDownload(Call call, S3Response.Body object) throws RequestException {
+    private static void beginDownload(Admission.Place place, S3Response.Body object) throws RequestException {
         boolean begun = false;
         try {
-            call.place().download();
+            place.download();
             begun = true;
         } finally {
             if (!begun) {
@@ -225,37 +225,38 @@ public final class S3Service implements ExchangeHandler {
         }
     }
 
-    private S3Response run(RequestHead head, CountedBody body, Call call) throws RequestException, IOException {
-        ParsedRequest parsed = parser.parse(head);
-        call.parsed(parsed.resource(), bucketName(parsed.target()));
+    private S3Response run(Exchange exchange, CountedBody body, Admission.Place place, Outcome outcome)
+            throws RequestException, IOException {
+        RequestHead head = exchange.head();
+        Request parsed = parser.parse(head.method(), head.target(), head.headers());
+        outcome.parsed(parsed);
         if (head.method().equals("OPTIONS")) {
             // Browsers sign no preflight, not even that of a presigned request.
             return cors.preflight(head.headers(), parsed.target());
         }
-        call.answeredWith(cors.headers(head.method(), head.headers(), parsed.target()));
-        if (parsed.target() instanceof Target.ObjectTarget || FormArrivals.isForm(head, parsed)) {
+        outcome.answeredWith(cors.headers(head.method(), head.headers(), parsed.target()));
+        if (parsed.target() instanceof Target.ObjectTarget || isForm(parsed)) {
             body.keep();
         }
-        Arrival arrival = authenticate(head, parsed, body, call);
-        Operation operation = route(head, parsed);
+        Request request = authenticate(parsed, exchange.peer(), body, place, outcome);
+        Operation operation = route(parsed);
         OperationSpec spec = operation.spec();
-        call.routed(spec.name());
-        Target target = arrival.request().target();
+        outcome.routed(spec.name());
+        Target target = request.target();
         requirePossibleNames(target, spec);
 
-        Routed work = new Routed(operation, arrival, body, call);
-        String name = bucketName(target);
+        String name = target.bucketName();
         if (name == null || spec.actions().contains(CREATE_BUCKET)) {
-            return perform(work, null);
+            return perform(operation, request, null, body, place);
         }
         if (!(target instanceof Target.ObjectTarget) && !LISTINGS.contains(spec.name())) {
-            return perform(work, buckets.find(name));
+            return perform(operation, request, buckets.find(name), body, place);
         }
         // Partitions notice that their bucket is no more; what is asked of a bucket itself has no such guard.
         // The body of a long form can't be read again for the bucket that was made in the place of a remembered one.
         Bucket recalled = body.canRewind() ? buckets.recall(name) : buckets.find(name);
         try {
-            return perform(work, recalled);
+            return perform(operation, request, recalled, body, place);
         } catch (RequestException e) {
             if (e.error() != RequestError.NO_SUCH_BUCKET) {
                 throw e;
@@ -267,57 +268,85 @@ public final class S3Service implements ExchangeHandler {
             if (!body.rewind()) {
                 throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
             }
-            boolean form = arrival.opened() != null;
-            return perform(
-                    form ? new Routed(operation, authenticate(head, parsed, body, call), body, call) : work, found);
+            Request again = isForm(parsed) ? authenticate(parsed, exchange.peer(), body, place, outcome) : request;
+            return perform(operation, again, found, body, place);
         }
     }
 
-    private Arrival authenticate(RequestHead head, ParsedRequest parsed, CountedBody body, Call call)
+    /** Whether the request can only be an upload by an HTML form. */
+    private static boolean isForm(Request request) {
+        return request.method().equals("POST")
+                && request.target() instanceof Target.BucketTarget
+                && Subresources.in(request.query()).isEmpty();
+    }
+
+    private Request authenticate(Request parsed, Peer peer, CountedBody body, Admission.Place place, Outcome outcome)
             throws RequestException, IOException {
-        if (FormArrivals.isForm(head, parsed)) {
-            return forms.open(head, parsed, body, call);
+        if (isForm(parsed)) {
+            return authenticateForm(parsed, peer, body, place, outcome);
         }
-        Authentication sender = senders.authenticate(parsed, call.ids().nowMillis());
-        return Arrival.of(head, parsed.target(), parsed.query(), sender, null, call);
+        long now = outcome.ids().nowMillis();
+        Authentication sender = senders.authenticate(parsed, now);
+        outcome.authenticated(sender.identity());
+        return parsed.authenticated(outcome.ids().requestId(), sender, peer, now);
     }
 
-    /** An authenticated request that found its operation. */
-    private record Routed(Operation operation, Arrival arrival, CountedBody body, Call call) {}
+    /**
+     * A form says in its body who sends it and for which key, so its fields, whose length is bounded, are read first. The result looks like
+     * any request that writes an object, with the fields as its headers and the file as its body.
+     */
+    private Request authenticateForm(
+            Request parsed, Peer peer, CountedBody body, Admission.Place place, Outcome outcome)
+            throws RequestException, IOException {
+        place.readForm();
+        FormUpload form = FormUpload.open(parsed.headers(), body);
+        Request upload = parsed.withKey(form.key());
+        outcome.parsed(upload);
+        long now = outcome.ids().nowMillis();
+        Identity identity = senders.authenticateForm(parsed, form.fields(), now);
+        outcome.authenticated(identity);
+        place.work();
+        ObjectBody file = switch (identity) {
+            case Identity.Anonymous() -> form.file();
+            case Identity.Signed _ -> form.file(parsed.bucket(), now);
+        };
+        Authentication sender = new Authentication(identity, PayloadCheck.UNSIGNED, form.headers(parsed.headers()));
+        return upload.authenticated(outcome.ids().requestId(), sender, peer, now)
+                .withBody(file);
+    }
 
     /** Authorises and runs the operation, both with the same view of the bucket. */
-    private S3Response perform(Routed work, @Nullable Bucket bucket) throws RequestException, IOException {
-        OperationSpec spec = work.operation.spec();
-        Request request = work.arrival.request();
-        AccessRequest question = new AccessRequest(
+    private S3Response perform(
+            Operation operation, Request request, @Nullable Bucket bucket, CountedBody body, Admission.Place place)
+            throws RequestException, IOException {
+        OperationSpec spec = operation.spec();
+        AccessQuestion question = new AccessQuestion(
                 request,
                 spec.actions(),
                 request.target(),
                 bucket,
                 request.query().first(VersionIds.PARAMETER));
         Permit permit = spec.decidesItself() ? access.requirePossible(question) : access.require(question);
-        ObjectBody opened = work.arrival.opened();
-        ObjectBody body = opened != null
-                ? opened
-                : bodies.open(spec.body(), work.body, work.arrival.payload(), request, work.call);
-        return operate(work, new S3Request(request, body, bucket, permit), question);
+        Request opened =
+                request.isBodyOpen() ? request : request.withBody(bodies.open(spec.body(), body, request, place));
+        return operate(operation, opened.authorized(bucket, permit), question, body);
     }
 
     /** A decision that rests on a version is for that alone. Where another one came in between, it is taken again. */
-    private S3Response operate(Routed work, S3Request decided, AccessRequest question)
+    private S3Response operate(Operation operation, Request decided, AccessQuestion question, CountedBody body)
             throws RequestException, IOException {
-        S3Request request = decided;
+        Request request = decided;
         for (int decisions = 1; ; decisions++) {
             try {
-                return work.operation.handle(request);
+                return operation.handle(request);
             } catch (RequestException e) {
                 boolean again = e.error() == RequestError.SERVICE_UNAVAILABLE
                         && !request.permit().equals(Permit.ANY)
-                        && !work.body.touched()
+                        && !body.touched()
                         && decisions < MAX_DECISIONS;
                 Permit now = again ? access.require(question) : request.permit();
                 if (now.equals(request.permit())) {
-                    throw mayBeTold(e, work.operation.spec(), question)
+                    throw mayBeTold(e, operation.spec(), question)
                             ? e
                             : new RequestException(RequestError.ACCESS_DENIED)
                                     .because("it doesn't exist, and who may not list the bucket isn't told so");
@@ -331,22 +360,22 @@ public final class S3Service implements ExchangeHandler {
      * Who asks for what isn't there, or wants something done with it, learns that only if it may list the bucket. For the source of a
      * copy, which may be in another one, the copy has asked.
      */
-    private boolean mayBeTold(RequestException e, OperationSpec spec, AccessRequest question) throws RequestException {
+    private boolean mayBeTold(RequestException e, OperationSpec spec, AccessQuestion question) throws RequestException {
         boolean missing = e.error() == RequestError.NO_SUCH_KEY || e.error() == RequestError.NO_SUCH_VERSION;
         boolean copies = spec.actions().contains(PUT_OBJECT)
                 && question.request().headers().contains(CopySource.HEADER);
         return !missing || copies || access.mayKnowWhatIsMissing(question);
     }
 
-    private Operation route(RequestHead head, ParsedRequest parsed) throws RequestException {
-        return switch (routes.match(head.method(), parsed.target(), parsed.query(), head.headers())) {
+    private Operation route(Request request) throws RequestException {
+        return switch (routes.match(request.method(), request.target(), request.query(), request.headers())) {
             case RouteTable.Match.Found(Operation operation) -> operation;
             case RouteTable.Match.NotOffered(String name) ->
                 throw new RequestException(RequestError.NOT_IMPLEMENTED, name + " is not offered by this server")
                         .with("Operation", name);
             case RouteTable.Match.NotAllowed(String resourceType, var allowed) -> {
                 RequestException refusal = new RequestException(RequestError.METHOD_NOT_ALLOWED)
-                        .with("Method", head.method())
+                        .with("Method", request.method())
                         .with("ResourceType", resourceType);
                 throw allowed.isEmpty() ? refusal : refusal.withHeader("Allow", String.join(", ", allowed));
             }
@@ -365,7 +394,7 @@ public final class S3Service implements ExchangeHandler {
                 }
             }
         }
-        String name = bucketName(target);
+        String name = target.bucketName();
         if (name != null && !spec.actions().contains(CREATE_BUCKET) && !mayBeBucketName(name)) {
             throw new RequestException(RequestError.INVALID_BUCKET_NAME).with("BucketName", name);
         }
@@ -388,13 +417,5 @@ public final class S3Service implements ExchangeHandler {
             }
         }
         return true;
-    }
-
-    private static @Nullable String bucketName(Target target) {
-        return switch (target) {
-            case Target.Service() -> null;
-            case Target.BucketTarget(String bucket) -> bucket;
-            case Target.ObjectTarget(String bucket, String _) -> bucket;
-        };
     }
 }

@@ -18,8 +18,7 @@ import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.kms.KeyStore;
 import io.coffer.gateway.kms.RootKeys;
-import io.coffer.gateway.request.ParsedRequest;
-import io.coffer.gateway.request.RequestLine;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.rewrap.KeyRewraps;
 import io.coffer.gateway.s3.FakeExchange;
 import io.coffer.gateway.s3.RequestIds;
@@ -90,14 +89,12 @@ abstract class AdminFixture {
     }
 
     FakeExchange run(String method, String target, String body, String signingService) {
-        RequestLine line;
+        Request request;
         try {
-            line = RequestLine.parse(target);
+            request = Request.parse(method, target, Headers.of("Host", "localhost:9001"), null);
         } catch (RequestException e) {
             throw new AssertionError(e);
         }
-        ParsedRequest request = new ParsedRequest(
-                method, line.path(), line.rawPath(), line.query(), Headers.of("Host", "localhost:9001"), null);
         Headers headers = new RequestSigner(accessKey, Secret.of(secretKey), "us-east-1", signingService)
                 .sign(request, RequestSigner.UNSIGNED_PAYLOAD, now)
                 .headers();

@@ -12,7 +12,7 @@ import io.coffer.gateway.payload.ChunkSigner;
 import io.coffer.gateway.payload.PayloadCheck;
 import io.coffer.gateway.request.Authentication;
 import io.coffer.gateway.request.Identity;
-import io.coffer.gateway.request.ParsedRequest;
+import io.coffer.gateway.request.Request;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -35,7 +35,7 @@ final class AmazonExamplesTest {
                 + signedHeaders + ",Signature=" + signature;
     }
 
-    private void accepted(ParsedRequest request) throws Exception {
+    private void accepted(Request request) throws Exception {
         Authentication authentication = v4.authenticate(request, NOW);
         assertThat(authentication.identity()).isEqualTo(new Identity.Signed(AuthFixture.ACCOUNT, ACCESS_KEY));
     }
@@ -231,9 +231,9 @@ final class AmazonExamplesTest {
         if (parameter.length == 2 && parameter[1] == null) {
             parameter[1] = "";
         }
-        ParsedRequest plain = hosted(bucket, method, rawPath, headers.build(), parameter);
-        ParsedRequest request = new ParsedRequest(
-                plain.method(), plain.path(), rawPath, plain.query(), plain.headers(), plain.hostBucket());
+        Request plain = hosted(bucket, method, rawPath, headers.build(), parameter);
+        Request request =
+                new Request(plain.method(), plain.path(), rawPath, plain.query(), plain.headers(), plain.hostBucket());
         long then = SignatureTime.parse(date).orElseThrow();
 
         assertThat(v2.authenticate(request, then).identity()).isInstanceOf(Identity.Signed.class);
@@ -244,7 +244,7 @@ final class AmazonExamplesTest {
     void version2OfABucketInThePathWithAndWithoutSlash(String signedPath) throws Exception {
         Headers dated = Headers.of("x-amz-date", "20070327T193642Z");
         String authorization = V2Signing.authorization(AuthFixture.request("PUT", signedPath, dated));
-        ParsedRequest sent = AuthFixture.request(
+        Request sent = AuthFixture.request(
                 "PUT", "/johnsmith", Headers.of("x-amz-date", "20070327T193642Z", "Authorization", authorization));
         long then = Instant.parse("2007-03-27T19:36:42Z").toEpochMilli();
 
@@ -253,7 +253,7 @@ final class AmazonExamplesTest {
 
     @Test
     void version2WithAmazonHeaders() throws Exception {
-        ParsedRequest request = hosted(
+        Request request = hosted(
                 "static.johnsmith.net",
                 "PUT",
                 "/db-backup.dat.gz",
@@ -287,13 +287,13 @@ final class AmazonExamplesTest {
         "DELETE, /b, force_delete, '', ?force_delete",
     })
     void version2CoversWhatDialectsAdd(String method, String path, String name, String value, String signed) {
-        ParsedRequest request = AuthFixture.request(method, path, Headers.of("Host", "h"), name, value, "other", "x");
+        Request request = AuthFixture.request(method, path, Headers.of("Host", "h"), name, value, "other", "x");
         assertThat(V2Signature.stringToSign(request, "d")).isEqualTo(method + "\n\n\nd\n" + path + signed);
     }
 
     @Test
     void version2Link() throws Exception {
-        ParsedRequest request = hosted(
+        Request request = hosted(
                 "johnsmith",
                 "GET",
                 "/photos/puppy.jpg",
@@ -312,11 +312,11 @@ final class AmazonExamplesTest {
     @Test
     void theClientsSideSignsLikeTheExample() {
         RequestSigner signer = new RequestSigner(ACCESS_KEY, Secret.of(SECRET), "us-east-1", "s3");
-        ParsedRequest request = request("GET", "/", Headers.of("Host", HOST), "max-keys", "2", "prefix", "J");
+        Request request = request("GET", "/", Headers.of("Host", HOST), "max-keys", "2", "prefix", "J");
 
         assertThat(signer.sign(request, NOTHING, NOW).headers().first("Authorization"))
                 .endsWith("Signature=34b48302e7b5fa45bde8084f4b7868a86f0a534bc59db6670ed5711ef69dc6f7");
-        ParsedRequest link = request("GET", "/test.txt", Headers.of("Host", HOST));
+        Request link = request("GET", "/test.txt", Headers.of("Host", HOST));
         assertThat(signer.presign(link, 86400, NOW).first("X-Amz-Signature"))
                 .isEqualTo("aeeed9bbccd4d02ee5c0109b86d86835f995330da4c265957d157751f604d404");
     }

@@ -4,9 +4,13 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Account;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.http.Peer;
+import io.coffer.gateway.payload.PayloadCheck;
 import io.coffer.gateway.request.Authentication;
-import io.coffer.gateway.request.ParsedRequest;
+import io.coffer.gateway.request.Identity;
 import io.coffer.gateway.request.QueryParameters;
+import io.coffer.gateway.request.Request;
+import io.coffer.gateway.request.Target;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,26 +53,43 @@ public final class AuthFixture {
     }
 
     /** @param query name, value, name, value… */
-    public static ParsedRequest request(String method, String path, Headers headers, String... query) {
+    public static Request request(String method, String path, Headers headers, String... query) {
         return hosted(null, method, path, headers, query);
     }
 
-    public static ParsedRequest hosted(
+    public static Request hosted(
             @Nullable String hostBucket, String method, String path, Headers headers, String... query) {
         List<QueryParameters.Parameter> parameters = new ArrayList<>();
         for (int i = 0; i < query.length; i += 2) {
             parameters.add(new QueryParameters.Parameter(query[i], query[i + 1]));
         }
-        return new ParsedRequest(
-                method, path, UriEncoding.path(path), new QueryParameters(parameters), headers, hostBucket);
+        return new Request(method, path, UriEncoding.path(path), new QueryParameters(parameters), headers, hostBucket);
     }
 
-    public static RequestException refusal(Authenticator authenticator, ParsedRequest request, long nowMillis) {
+    public static RequestException refusal(Authenticator authenticator, Request request, long nowMillis) {
         try {
             Authentication authentication = authenticator.authenticate(request, nowMillis);
             throw new AssertionError("accepted: " + authentication);
         } catch (RequestException e) {
             return e;
         }
+    }
+
+    /** A request in path style whose sender is known. */
+    public static Request sentBy(
+            Identity who,
+            long nowMillis,
+            Peer peer,
+            String method,
+            Target target,
+            QueryParameters query,
+            Headers headers) {
+        String path = switch (target) {
+            case Target.Service() -> "/";
+            case Target.BucketTarget(String bucket) -> "/" + bucket;
+            case Target.ObjectTarget(String bucket, String key) -> "/" + bucket + "/" + key;
+        };
+        return new Request(method, path, UriEncoding.path(path), query, headers, null)
+                .authenticated("id", new Authentication(who, PayloadCheck.UNSIGNED, headers), peer, nowMillis);
     }
 }

@@ -3,7 +3,7 @@ package io.coffer.gateway.auth;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.Authentication;
-import io.coffer.gateway.request.ParsedRequest;
+import io.coffer.gateway.request.Request;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -25,17 +25,17 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 5, time = 1)
 public class AuthenticatorBench {
     private Authenticator authenticator;
-    private ParsedRequest get;
-    private ParsedRequest put;
-    private ParsedRequest link;
-    private ParsedRequest v2;
+    private Request get;
+    private Request put;
+    private Request link;
+    private Request v2;
 
     @Setup
     public void sign() {
         authenticator = AuthFixture.authenticator(AuthSettings.DEFAULT.withSigV2(SigV2.TRUE));
         RequestSigner signer =
                 new RequestSigner(AuthFixture.ACCESS_KEY, Secret.of(AuthFixture.SECRET), "us-east-1", "s3");
-        ParsedRequest plainGet = AuthFixture.request(
+        Request plainGet = AuthFixture.request(
                 "GET",
                 "/bucket/some/key-0001",
                 Headers.of(
@@ -45,7 +45,7 @@ public class AuthenticatorBench {
                         "User-Agent",
                                 "aws-sdk-java/2.30.0 md/io#sync md/http#Apache ua/2.1 os/Linux#6.1 lang/java#25"));
         get = signed(signer, plainGet, RequestSigner.UNSIGNED_PAYLOAD);
-        ParsedRequest plainPut = AuthFixture.request(
+        Request plainPut = AuthFixture.request(
                 "PUT",
                 "/bucket/some/key-0001",
                 Headers.of(
@@ -59,7 +59,7 @@ public class AuthenticatorBench {
                         "amz-sdk-invocation-id", "f9d3a2de-0b8c-7c92-9d5e-7a1f4b6a8f2c",
                         "amz-sdk-request", "attempt=1; max=3"));
         put = signed(signer, plainPut, "STREAMING-UNSIGNED-PAYLOAD-TRAILER");
-        link = new ParsedRequest(
+        link = new Request(
                 "GET",
                 plainGet.path(),
                 plainGet.rawPath(),
@@ -69,7 +69,7 @@ public class AuthenticatorBench {
                         AuthFixture.NOW),
                 Headers.of("Host", "localhost:9000"),
                 null);
-        ParsedRequest dated =
+        Request dated =
                 AuthFixture.request("GET", "/bucket/key", Headers.of("x-amz-date", "Fri, 24 May 2013 00:00:00 GMT"));
         v2 = AuthFixture.request(
                 "GET",
@@ -83,8 +83,8 @@ public class AuthenticatorBench {
                                         Secret.of(AuthFixture.SECRET), V2Signature.stringToSign(dated, ""))));
     }
 
-    private static ParsedRequest signed(RequestSigner signer, ParsedRequest plain, String payload) {
-        return new ParsedRequest(
+    private static Request signed(RequestSigner signer, Request plain, String payload) {
+        return new Request(
                 plain.method(),
                 plain.path(),
                 plain.rawPath(),

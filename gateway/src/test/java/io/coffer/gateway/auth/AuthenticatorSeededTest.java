@@ -9,9 +9,9 @@ import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.Identity;
-import io.coffer.gateway.request.ParsedRequest;
 import io.coffer.gateway.request.QueryParameters;
 import io.coffer.gateway.request.QueryParameters.Parameter;
+import io.coffer.gateway.request.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -31,8 +31,8 @@ final class AuthenticatorSeededTest {
     private final Authenticator authenticator = AuthFixture.authenticator(AuthSettings.DEFAULT.withSigV2(SigV2.TRUE));
     private final RequestSigner signer = new RequestSigner(ACCESS_KEY, Secret.of(SECRET), "us-east-1", "s3");
 
-    private ParsedRequest signed() {
-        ParsedRequest plain = AuthFixture.request(
+    private Request signed() {
+        Request plain = AuthFixture.request(
                 "PUT",
                 "/bucket/some key",
                 Headers.of("Host", "localhost:9000", "x-amz-meta-a", "b  c", "Content-Type", "text/plain"),
@@ -42,7 +42,7 @@ final class AuthenticatorSeededTest {
                 "abc");
         return switch (random.nextInt(3)) {
             case 0 ->
-                new ParsedRequest(
+                new Request(
                         plain.method(),
                         plain.path(),
                         plain.rawPath(),
@@ -50,7 +50,7 @@ final class AuthenticatorSeededTest {
                         signer.sign(plain, RequestSigner.UNSIGNED_PAYLOAD, NOW).headers(),
                         null);
             case 1 ->
-                new ParsedRequest(
+                new Request(
                         plain.method(),
                         plain.path(),
                         plain.rawPath(),
@@ -62,10 +62,10 @@ final class AuthenticatorSeededTest {
                         .addAll(plain.headers())
                         .add("x-amz-date", "20130524T000000Z")
                         .build();
-                ParsedRequest request =
-                        new ParsedRequest(plain.method(), plain.path(), plain.rawPath(), plain.query(), dated, null);
+                Request request =
+                        new Request(plain.method(), plain.path(), plain.rawPath(), plain.query(), dated, null);
                 String signature = V2Signature.sign(Secret.of(SECRET), V2Signature.stringToSign(request, ""));
-                yield new ParsedRequest(
+                yield new Request(
                         plain.method(),
                         plain.path(),
                         plain.rawPath(),
@@ -100,7 +100,7 @@ final class AuthenticatorSeededTest {
         return ALPHABET.substring(at, Math.min(ALPHABET.length(), at + 1 + random.nextInt(4)));
     }
 
-    private ParsedRequest damaged(ParsedRequest request) {
+    private Request damaged(Request request) {
         List<Parameter> query = new ArrayList<>(request.query().list());
         List<Header> lines = new ArrayList<>();
         request.headers().forEach(lines::add);
@@ -127,12 +127,11 @@ final class AuthenticatorSeededTest {
                 lines.set(at, new Header(old.name(), damage(old.value())));
             }
         }
-        return new ParsedRequest(
-                method, path, UriEncoding.path(path), new QueryParameters(query), new Headers(lines), null);
+        return new Request(method, path, UriEncoding.path(path), new QueryParameters(query), new Headers(lines), null);
     }
 
     /** What the request asks for, apart from what only carries the signature. */
-    private static String meaning(ParsedRequest request) {
+    private static String meaning(Request request) {
         List<String> query = request.query().list().stream()
                 .filter(p -> !p.name().startsWith("X-Amz-"))
                 .map(p -> p.name() + "=" + p.value())
@@ -151,8 +150,8 @@ final class AuthenticatorSeededTest {
     void damageIsRefusedAndNeverCrashes() throws Exception {
         int refused = 0;
         for (int i = 0; i < ROUNDS; i++) {
-            ParsedRequest good = signed();
-            ParsedRequest bad = damaged(good);
+            Request good = signed();
+            Request bad = damaged(good);
             try {
                 Identity identity = authenticator.authenticate(bad, NOW).identity();
                 if (identity instanceof Identity.Signed) {

@@ -13,7 +13,8 @@ import io.coffer.gateway.access.acl.AclMode;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.request.AccessRequest;
+import io.coffer.gateway.http.Peer;
+import io.coffer.gateway.request.AccessQuestion;
 import io.coffer.gateway.request.Identity;
 import io.coffer.gateway.request.Permit;
 import io.coffer.gateway.request.QueryParameters;
@@ -46,24 +47,22 @@ final class AuthorizerTest {
     private final Authorizer authorizer = new Authorizer(resources, AclMode.FULL);
 
     private static Request by(Identity identity, QueryParameters query) {
-        return new Request(
-                "id",
+        return AuthFixture.sentBy(
+                identity,
+                AuthFixture.NOW,
+                new Peer(new InetSocketAddress("192.0.2.7", 1234), null),
                 "GET",
                 KEY,
                 query,
-                Headers.EMPTY,
-                identity,
-                new InetSocketAddress("192.0.2.7", 1234),
-                null,
-                AuthFixture.NOW);
+                Headers.EMPTY);
     }
 
-    private static AccessRequest toKey(Identity identity, @Nullable Bucket bucket, String action) {
-        return new AccessRequest(by(identity, QueryParameters.EMPTY), Set.of(action), KEY, bucket, null);
+    private static AccessQuestion toKey(Identity identity, @Nullable Bucket bucket, String action) {
+        return new AccessQuestion(by(identity, QueryParameters.EMPTY), Set.of(action), KEY, bucket, null);
     }
 
     private boolean allows(Identity identity, Bucket bucket, String... actions) throws RequestException {
-        return authorizer.ask(new AccessRequest(
+        return authorizer.ask(new AccessQuestion(
                         by(identity, QueryParameters.EMPTY),
                         Set.of(actions),
                         new Target.BucketTarget("bucket"),
@@ -163,7 +162,7 @@ final class AuthorizerTest {
 
     private boolean onUpload(Identity identity, String upload, String action) throws RequestException {
         QueryParameters query = new QueryParameters(List.of(new QueryParameters.Parameter("uploadId", upload)));
-        return authorizer.ask(new AccessRequest(by(identity, query), Set.of(action), KEY, BUCKET, null)) != null;
+        return authorizer.ask(new AccessQuestion(by(identity, query), Set.of(action), KEY, BUCKET, null)) != null;
     }
 
     /** The policy aside, which the bucket itself says that there is none of. */

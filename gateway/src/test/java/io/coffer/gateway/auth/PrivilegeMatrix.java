@@ -17,7 +17,8 @@ import io.coffer.common.metadata.PublicAccessBlock;
 import io.coffer.gateway.access.acl.AclMode;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.request.AccessRequest;
+import io.coffer.gateway.http.Peer;
+import io.coffer.gateway.request.AccessQuestion;
 import io.coffer.gateway.request.Identity;
 import io.coffer.gateway.request.QueryParameters;
 import io.coffer.gateway.request.Request;
@@ -42,16 +43,14 @@ public final class PrivilegeMatrix {
         for (Who who : Who.values()) {
             REQUESTS.put(
                     who,
-                    new Request(
-                            "id",
+                    AuthFixture.sentBy(
+                            who.identity(),
+                            0,
+                            new Peer(new InetSocketAddress("192.0.2.7", 1234), null),
                             "GET",
                             new Target.Service(),
                             QueryParameters.EMPTY,
-                            Headers.EMPTY,
-                            who.identity(),
-                            new InetSocketAddress("192.0.2.7", 1234),
-                            null,
-                            0));
+                            Headers.EMPTY));
         }
     }
 
@@ -242,8 +241,8 @@ public final class PrivilegeMatrix {
         resources.bucketAcl = granted.place.equals("bucket") ? acl : null;
         resources.put("key", granted.writer.account().id(), granted.place.equals("object") ? acl : null, Map.of());
         for (Who who : Who.values()) {
-            AccessRequest request =
-                    new AccessRequest(REQUESTS.get(who), spec.actions(), target, bucket, setting.versionId);
+            AccessQuestion request =
+                    new AccessQuestion(REQUESTS.get(who), spec.actions(), target, bucket, setting.versionId);
             boolean allowed = authorizer.ask(request) != null;
             cells++;
             if (allowed != expected(setting, granted, who)) {
@@ -350,8 +349,8 @@ public final class PrivilegeMatrix {
     public static void checkService(OperationSpec spec) throws RequestException {
         Authorizer authorizer = new Authorizer(new FakeResources(), AclMode.FULL);
         for (Who who : Who.values()) {
-            AccessRequest request =
-                    new AccessRequest(REQUESTS.get(who), spec.actions(), new Target.Service(), null, null);
+            AccessQuestion request =
+                    new AccessQuestion(REQUESTS.get(who), spec.actions(), new Target.Service(), null, null);
             assertThat(authorizer.ask(request) != null)
                     .as("%s by %s", spec.name(), who)
                     .isEqualTo(who != Who.NOBODY);

@@ -16,9 +16,9 @@ import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.payload.PayloadCheck;
 import io.coffer.gateway.request.Authentication;
 import io.coffer.gateway.request.Identity;
-import io.coffer.gateway.request.ParsedRequest;
 import io.coffer.gateway.request.QueryParameters;
 import io.coffer.gateway.request.QueryParameters.Parameter;
+import io.coffer.gateway.request.Request;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -37,30 +37,28 @@ final class RefusedSignaturesTest {
     private final Authenticator withV2 = AuthFixture.authenticator(AuthSettings.DEFAULT.withSigV2(SigV2.TRUE));
     private final RequestSigner signer = new RequestSigner(ACCESS_KEY, Secret.of(SECRET), "us-east-1", "s3");
 
-    private static ParsedRequest withHeaders(ParsedRequest request, Headers headers) {
-        return new ParsedRequest(
-                request.method(), request.path(), request.rawPath(), request.query(), headers, request.hostBucket());
+    private static Request withHeaders(Request request, Headers headers) {
+        return request.withHeaders(headers);
     }
 
-    private static ParsedRequest withQuery(ParsedRequest request, QueryParameters query) {
-        return new ParsedRequest(
-                request.method(), request.path(), request.rawPath(), query, request.headers(), request.hostBucket());
+    private static Request withQuery(Request request, QueryParameters query) {
+        return request.withQuery(query);
     }
 
-    private ParsedRequest signed(ParsedRequest request, String payload, long at) {
+    private Request signed(Request request, String payload, long at) {
         return withHeaders(request, signer.sign(request, payload, at).headers());
     }
 
-    private ParsedRequest signed() {
+    private Request signed() {
         return signed(request("GET", "/bucket/key", Headers.of("Host", "localhost:9000")), NOTHING, NOW);
     }
 
-    private ParsedRequest link(String method, long expirySeconds) {
-        ParsedRequest request = request(method, "/bucket/key", Headers.of("Host", "localhost:9000"));
+    private Request link(String method, long expirySeconds) {
+        Request request = request(method, "/bucket/key", Headers.of("Host", "localhost:9000"));
         return withQuery(request, signer.presign(request, expirySeconds, NOW));
     }
 
-    private static ParsedRequest replaceHeader(ParsedRequest request, String name, UnaryOperator<String> change) {
+    private static Request replaceHeader(Request request, String name, UnaryOperator<String> change) {
         Headers.Builder headers = new Headers.Builder();
         for (Header line : request.headers()) {
             headers.add(line.name(), line.name().equalsIgnoreCase(name) ? change.apply(line.value()) : line.value());
@@ -68,13 +66,13 @@ final class RefusedSignaturesTest {
         return withHeaders(request, headers.build());
     }
 
-    private static ParsedRequest addHeader(ParsedRequest request, String name, String value) {
+    private static Request addHeader(Request request, String name, String value) {
         return withHeaders(
                 request,
                 new Headers.Builder().addAll(request.headers()).add(name, value).build());
     }
 
-    private static ParsedRequest dropHeader(ParsedRequest request, String name) {
+    private static Request dropHeader(Request request, String name) {
         Headers.Builder headers = new Headers.Builder();
         for (Header line : request.headers()) {
             if (!line.name().equalsIgnoreCase(name)) {
@@ -84,7 +82,7 @@ final class RefusedSignaturesTest {
         return withHeaders(request, headers.build());
     }
 
-    private static ParsedRequest replaceParameter(ParsedRequest request, String name, String value) {
+    private static Request replaceParameter(Request request, String name, String value) {
         return withQuery(
                 request,
                 new QueryParameters(request.query().list().stream()
@@ -92,7 +90,7 @@ final class RefusedSignaturesTest {
                         .collect(Collectors.toList())));
     }
 
-    private static ParsedRequest dropParameter(ParsedRequest request, String name) {
+    private static Request dropParameter(Request request, String name) {
         return withQuery(
                 request,
                 new QueryParameters(request.query().list().stream()
@@ -100,7 +98,7 @@ final class RefusedSignaturesTest {
                         .toList()));
     }
 
-    private ParsedRequest withAuthorization(String old, String replacement) {
+    private Request withAuthorization(String old, String replacement) {
         return replaceHeader(signed(), "Authorization", value -> {
             assertThat(value).contains(old);
             return value.replace(old, replacement);
@@ -178,21 +176,21 @@ final class RefusedSignaturesTest {
                 "content-type;host;x-amz-content-sha256;x-amz-date"
             })
     void signedHeadersThatArentCanonicalDontMatch(String names) {
-        ParsedRequest request = withAuthorization("host;x-amz-content-sha256;x-amz-date", names);
+        Request request = withAuthorization("host;x-amz-content-sha256;x-amz-date", names);
 
         assertThat(refusal(authenticator, request, NOW).error()).isEqualTo(RequestError.SIGNATURE_DOES_NOT_MATCH);
     }
 
     @Test
     void unsortedSignedHeadersAreRefusedEvenWhenTheyWereSignedSo() {
-        ParsedRequest request = signed();
+        Request request = signed();
         List<String> names = List.of("x-amz-date", "host", "x-amz-content-sha256");
         CredentialScope scope = CredentialScope.of(ACCESS_KEY, "20130524", "us-east-1", "s3");
         String stringToSign = "AWS4-HMAC-SHA256\n20130524T000000Z\n" + scope.text() + "\n"
                 + java.util.HexFormat.of().formatHex(Sha256.of(CanonicalRequest.of(request, names, NOTHING)));
         String signature = java.util.HexFormat.of()
                 .formatHex(SigningKeys.derive(scope, Secret.of(SECRET)).sign(stringToSign));
-        ParsedRequest unsorted = replaceHeader(
+        Request unsorted = replaceHeader(
                 request,
                 "Authorization",
                 value -> "AWS4-HMAC-SHA256 Credential=" + ACCESS_KEY + "/" + scope.text()
@@ -209,7 +207,7 @@ final class RefusedSignaturesTest {
                 noHost, RequestError.ACCESS_DENIED, "There were headers present in the request which were not signed");
         assertThat(noHost.details()).containsEntry("HeadersNotSigned", "host");
 
-        ParsedRequest more = addHeader(addHeader(signed(), "X-Amz-Copy-Source", "/a/b"), "Content-MD5", "x");
+        Request more = addHeader(addHeader(signed(), "X-Amz-Copy-Source", "/a/b"), "Content-MD5", "x");
         RequestException unsigned = refusal(authenticator, more, NOW);
         assertThat(unsigned.details()).containsEntry("HeadersNotSigned", "x-amz-copy-source, content-md5");
 
@@ -220,29 +218,28 @@ final class RefusedSignaturesTest {
 
     @Test
     void headersThatS3DoesntObeyNeedNoSignature() {
-        ParsedRequest request = addHeader(addHeader(signed(), "User-Agent", "x"), "X-Amzn-Trace-Id", "y");
+        Request request = addHeader(addHeader(signed(), "User-Agent", "x"), "X-Amzn-Trace-Id", "y");
 
         assertThatCode(() -> authenticator.authenticate(request, NOW)).doesNotThrowAnyException();
     }
 
     @Test
     void aChangedHeaderDoesntMatchButFoldedWhiteSpaceDoes() {
-        ParsedRequest request = signed(
+        Request request = signed(
                 request("GET", "/b/k", Headers.of("Host", "h", "x-amz-meta-a", "one  two\t three")), NOTHING, NOW);
 
-        ParsedRequest folded = replaceHeader(request, "x-amz-meta-a", value -> "one two   three");
+        Request folded = replaceHeader(request, "x-amz-meta-a", value -> "one two   three");
         assertThatCode(() -> authenticator.authenticate(folded, NOW)).doesNotThrowAnyException();
-        ParsedRequest changed = replaceHeader(request, "x-amz-meta-a", value -> "onetwo three");
+        Request changed = replaceHeader(request, "x-amz-meta-a", value -> "onetwo three");
         assertThat(refusal(authenticator, changed, NOW).error()).isEqualTo(RequestError.SIGNATURE_DOES_NOT_MATCH);
-        ParsedRequest repeated = addHeader(request, "x-amz-meta-a", "more");
+        Request repeated = addHeader(request, "x-amz-meta-a", "more");
         assertThat(refusal(authenticator, repeated, NOW).error()).isEqualTo(RequestError.SIGNATURE_DOES_NOT_MATCH);
     }
 
     @Test
     void repeatedHeadersAreJoinedByCommas() {
-        ParsedRequest joined =
-                signed(request("GET", "/b/k", Headers.of("Host", "h", "x-amz-meta-a", "1,2")), NOTHING, NOW);
-        ParsedRequest repeated = addHeader(replaceHeader(joined, "x-amz-meta-a", value -> "1"), "X-Amz-Meta-A", "2");
+        Request joined = signed(request("GET", "/b/k", Headers.of("Host", "h", "x-amz-meta-a", "1,2")), NOTHING, NOW);
+        Request repeated = addHeader(replaceHeader(joined, "x-amz-meta-a", value -> "1"), "X-Amz-Meta-A", "2");
 
         assertThatCode(() -> authenticator.authenticate(repeated, NOW)).doesNotThrowAnyException();
     }
@@ -250,11 +247,11 @@ final class RefusedSignaturesTest {
     @Test
     void theClockMayBeFifteenMinutesOff() {
         for (long off : new long[] {15 * MINUTE, -15 * MINUTE}) {
-            ParsedRequest request = signed(request("GET", "/", Headers.of("Host", "h")), NOTHING, NOW + off);
+            Request request = signed(request("GET", "/", Headers.of("Host", "h")), NOTHING, NOW + off);
             assertThatCode(() -> authenticator.authenticate(request, NOW)).doesNotThrowAnyException();
         }
         for (long off : new long[] {15 * MINUTE + 1000, -15 * MINUTE - 1000}) {
-            ParsedRequest request = signed(request("GET", "/", Headers.of("Host", "h")), NOTHING, NOW + off);
+            Request request = signed(request("GET", "/", Headers.of("Host", "h")), NOTHING, NOW + off);
             RequestException refusal = refusal(authenticator, request, NOW);
             assertThat(refusal.error()).isEqualTo(RequestError.REQUEST_TIME_TOO_SKEWED);
             assertThat(refusal.details())
@@ -300,33 +297,33 @@ final class RefusedSignaturesTest {
         assertThat(huge.details().get("AWSAccessKeyId")).hasSize(1024);
 
         RequestSigner frozen = new RequestSigner("FROZEN", Secret.of(SECRET), "us-east-1", "s3");
-        ParsedRequest plain = request("GET", "/", Headers.of("Host", "h"));
-        ParsedRequest good = withHeaders(plain, frozen.sign(plain, NOTHING, NOW).headers());
+        Request plain = request("GET", "/", Headers.of("Host", "h"));
+        Request good = withHeaders(plain, frozen.sign(plain, NOTHING, NOW).headers());
         assertThat(refusal(others, good, NOW).error()).isEqualTo(RequestError.ACCOUNT_PROBLEM);
-        ParsedRequest bad = replaceHeader(good, "Host", value -> "other");
+        Request bad = replaceHeader(good, "Host", value -> "other");
         assertThat(refusal(others, bad, NOW).error()).isEqualTo(RequestError.SIGNATURE_DOES_NOT_MATCH);
     }
 
     @Test
     void aSessionTokenIsNotTakenWithAPermanentKey() {
-        ParsedRequest request =
+        Request request =
                 signed(request("GET", "/", Headers.of("Host", "h", "x-amz-security-token", "abc")), NOTHING, NOW);
         assertThat(refusal(authenticator, request, NOW).error()).isEqualTo(RequestError.INVALID_TOKEN);
 
-        ParsedRequest plain = request("GET", "/", Headers.of("Host", "h"), "X-Amz-Security-Token", "abc");
-        ParsedRequest link = withQuery(plain, signer.presign(plain, 60, NOW));
+        Request plain = request("GET", "/", Headers.of("Host", "h"), "X-Amz-Security-Token", "abc");
+        Request link = withQuery(plain, signer.presign(plain, 60, NOW));
         assertThat(refusal(authenticator, link, NOW).error()).isEqualTo(RequestError.INVALID_TOKEN);
     }
 
     @Test
     void twoMechanismsAtOnceAreRefused() {
-        ParsedRequest both = withHeaders(link("GET", 60), signed().headers());
+        Request both = withHeaders(link("GET", 60), signed().headers());
         assertRefused(
                 refusal(authenticator, both, NOW), RequestError.INVALID_ARGUMENT, "Only one auth mechanism allowed");
-        ParsedRequest twice = addHeader(signed(), "Authorization", "AWS a:b");
+        Request twice = addHeader(signed(), "Authorization", "AWS a:b");
         assertRefused(
                 refusal(authenticator, twice, NOW), RequestError.INVALID_ARGUMENT, "Only one auth mechanism allowed");
-        ParsedRequest v2AndV4 = request(
+        Request v2AndV4 = request(
                 "GET", "/", Headers.of("Host", "h"), "X-Amz-Signature", "a", "Signature", "b", "AWSAccessKeyId", "c");
         assertRefused(refusal(withV2, v2AndV4, NOW), RequestError.INVALID_ARGUMENT, "Only one auth mechanism allowed");
     }
@@ -336,7 +333,7 @@ final class RefusedSignaturesTest {
             strings = {"aws4-hmac-sha256 x", "Bearer abc", "AWS4-HMAC-SHA512 x", "AWS4-HMAC-SHA256Credential=", "x", ""
             })
     void unknownSchemesAreRefused(String authorization) {
-        ParsedRequest request = request("GET", "/", Headers.of("Host", "h", "Authorization", authorization));
+        Request request = request("GET", "/", Headers.of("Host", "h", "Authorization", authorization));
 
         assertRefused(
                 refusal(authenticator, request, NOW), RequestError.INVALID_ARGUMENT, "Unsupported Authorization Type");
@@ -345,7 +342,7 @@ final class RefusedSignaturesTest {
     @ParameterizedTest
     @ValueSource(strings = {ACCESS_KEY + ":" + SECRET, "Basic QUtJQTpzZWNyZXQ="})
     void aKeyPairInTheClearIsExplainedAndNotRepeated(String authorization) {
-        ParsedRequest request = request("GET", "/", Headers.of("Host", "h", "Authorization", authorization));
+        Request request = request("GET", "/", Headers.of("Host", "h", "Authorization", authorization));
 
         RequestException refusal = refusal(authenticator, request, NOW);
         assertThat(refusal.error().status()).isEqualTo(400);
@@ -355,9 +352,9 @@ final class RefusedSignaturesTest {
 
     @Test
     void version2IsOffUnlessItIsSwitchedOn() {
-        ParsedRequest header = request("GET", "/", Headers.of("Host", "h", "Authorization", "AWS a:b"));
-        ParsedRequest link = request("GET", "/", Headers.of("Host", "h"), "AWSAccessKeyId", "a", "Signature", "b");
-        for (ParsedRequest request : List.of(header, link)) {
+        Request header = request("GET", "/", Headers.of("Host", "h", "Authorization", "AWS a:b"));
+        Request link = request("GET", "/", Headers.of("Host", "h"), "AWSAccessKeyId", "a", "Signature", "b");
+        for (Request request : List.of(header, link)) {
             assertRefused(
                     refusal(authenticator, request, NOW),
                     RequestError.INVALID_REQUEST,
@@ -368,13 +365,12 @@ final class RefusedSignaturesTest {
     @Test
     void version2RefusesWhatItMust() {
         String date = "Fri, 24 May 2013 00:00:00 GMT";
-        ParsedRequest wrong =
-                request("GET", "/", Headers.of("Date", date, "Authorization", "AWS " + ACCESS_KEY + ":x"));
+        Request wrong = request("GET", "/", Headers.of("Date", date, "Authorization", "AWS " + ACCESS_KEY + ":x"));
         RequestException mismatch = refusal(withV2, wrong, NOW);
         assertThat(mismatch.error()).isEqualTo(RequestError.SIGNATURE_DOES_NOT_MATCH);
         assertThat(mismatch.details()).containsEntry("StringToSign", "GET\n\n\n" + date + "\n/");
 
-        ParsedRequest secret =
+        Request secret =
                 request("GET", "/", Headers.of("Date", date, "Authorization", "AWS " + ACCESS_KEY + ":" + SECRET));
         assertRefused(refusal(withV2, secret, NOW), RequestError.INVALID_REQUEST, "must never be sent");
 
@@ -386,43 +382,40 @@ final class RefusedSignaturesTest {
         }
         assertThat(refusal(withV2, wrong, NOW + 16 * MINUTE).error()).isEqualTo(RequestError.REQUEST_TIME_TOO_SKEWED);
         for (String skewed : List.of("Tue, 07 Jul 2010 21:53:04 GMT", "Tue, 07 Jul 9999 21:53:04 GMT")) {
-            ParsedRequest wrongDay =
+            Request wrongDay =
                     request("GET", "/", Headers.of("x-amz-date", skewed, "Authorization", "AWS " + ACCESS_KEY + ":x"));
             assertThat(refusal(withV2, wrongDay, NOW).error()).isEqualTo(RequestError.REQUEST_TIME_TOO_SKEWED);
         }
-        ParsedRequest ancient = request(
+        Request ancient = request(
                 "GET",
                 "/",
                 Headers.of("x-amz-date", "Tue, 07 Jul 1950 21:53:04 GMT", "Authorization", "AWS " + ACCESS_KEY + ":x"));
         assertRefused(refusal(withV2, ancient, NOW), RequestError.ACCESS_DENIED, "requires a valid Date");
-        ParsedRequest undated = request("GET", "/", Headers.of("Authorization", "AWS " + ACCESS_KEY + ":x"));
+        Request undated = request("GET", "/", Headers.of("Authorization", "AWS " + ACCESS_KEY + ":x"));
         assertRefused(refusal(withV2, undated, NOW), RequestError.ACCESS_DENIED, "requires a valid Date");
     }
 
     @Test
     void version2LinksAreBounded() {
         Headers host = Headers.of("Host", "h");
-        ParsedRequest missing = request("GET", "/", host, "AWSAccessKeyId", ACCESS_KEY, "Signature", "x");
+        Request missing = request("GET", "/", host, "AWSAccessKeyId", ACCESS_KEY, "Signature", "x");
         assertRefused(
                 refusal(withV2, missing, NOW),
                 RequestError.ACCESS_DENIED,
                 "Query-string authentication requires the Signature, Expires and AWSAccessKeyId parameters");
-        ParsedRequest word =
-                request("GET", "/", host, "AWSAccessKeyId", ACCESS_KEY, "Signature", "x", "Expires", "tomorrow");
+        Request word = request("GET", "/", host, "AWSAccessKeyId", ACCESS_KEY, "Signature", "x", "Expires", "tomorrow");
         assertRefused(
                 refusal(withV2, word, NOW), RequestError.ACCESS_DENIED, "Invalid date (should be seconds since epoch)");
         String nextYear = Long.toString(NOW / 1000 + 365 * 86400);
-        ParsedRequest far =
-                request("GET", "/", host, "AWSAccessKeyId", ACCESS_KEY, "Signature", "x", "Expires", nextYear);
+        Request far = request("GET", "/", host, "AWSAccessKeyId", ACCESS_KEY, "Signature", "x", "Expires", nextYear);
         assertRefused(refusal(withV2, far, NOW), RequestError.ACCESS_DENIED, "too far away");
     }
 
     @Test
     void theExtensionsOfVersion2AreSigned() throws Exception {
         for (String extension : List.of("append", "compose", "force_delete", "retention")) {
-            ParsedRequest plain = request("PUT", "/b/k", Headers.of("x-amz-date", "20130524T000000Z"));
-            ParsedRequest extended =
-                    request("PUT", "/b/k", Headers.of("x-amz-date", "20130524T000000Z"), extension, "true");
+            Request plain = request("PUT", "/b/k", Headers.of("x-amz-date", "20130524T000000Z"));
+            Request extended = request("PUT", "/b/k", Headers.of("x-amz-date", "20130524T000000Z"), extension, "true");
             String signature = V2Signature.sign(Secret.of(SECRET), V2Signature.stringToSign(extended, ""));
             String authorization = "AWS " + ACCESS_KEY + ":" + signature;
 
@@ -440,7 +433,7 @@ final class RefusedSignaturesTest {
         assertThat(authenticator.authenticate(link("GET", 60), NOW + MINUTE).payload())
                 .isEqualTo(PayloadCheck.UNSIGNED);
         for (String method : List.of("HEAD", "PUT", "DELETE", "POST")) {
-            ParsedRequest other = new ParsedRequest(
+            Request other = new Request(
                     method,
                     "/bucket/key",
                     "/bucket/key",
@@ -501,7 +494,7 @@ final class RefusedSignaturesTest {
                 refusal(authenticator, dropParameter(link("GET", 60), name), NOW),
                 RequestError.AUTHORIZATION_QUERY_PARAMETERS_ERROR,
                 "Query-string authentication version 4 requires");
-        ParsedRequest twice = withQuery(
+        Request twice = withQuery(
                 link("GET", 60),
                 new QueryParameters(java.util.stream.Stream.concat(
                                 link("GET", 60).query().list().stream(),
@@ -528,8 +521,8 @@ final class RefusedSignaturesTest {
                 "The authorization header is malformed; the region 'us-east-1' is wrong; expecting 'KR1'");
         assertThat(refusal.details()).containsEntry("Region", "KR1");
         RequestSigner korea = new RequestSigner(ACCESS_KEY, Secret.of(SECRET), "KR2", "s3");
-        ParsedRequest plain = request("GET", "/", Headers.of("Host", "h"));
-        ParsedRequest good = withHeaders(plain, korea.sign(plain, NOTHING, NOW).headers());
+        Request plain = request("GET", "/", Headers.of("Host", "h"));
+        Request good = withHeaders(plain, korea.sign(plain, NOTHING, NOW).headers());
         assertThatCode(() -> listed.authenticate(good, NOW)).doesNotThrowAnyException();
         assertThatCode(() -> authenticator.authenticate(good, NOW)).doesNotThrowAnyException();
     }
@@ -541,7 +534,7 @@ final class RefusedSignaturesTest {
                 RequestError.INVALID_REQUEST,
                 "Missing required header for this request: x-amz-content-sha256");
         for (String wrong : List.of("", "abc", "UNSIGNED", "streaming-unsigned-payload-trailer", "g".repeat(64))) {
-            ParsedRequest request = signed(request("PUT", "/b/k", Headers.of("Host", "h")), wrong, NOW);
+            Request request = signed(request("PUT", "/b/k", Headers.of("Host", "h")), wrong, NOW);
             RequestException refusal = refusal(authenticator, request, NOW);
             assertRefused(refusal, RequestError.INVALID_ARGUMENT, "x-amz-content-sha256 must be");
             assertThat(refusal.details()).containsEntry("ArgumentValue", wrong);
@@ -550,27 +543,27 @@ final class RefusedSignaturesTest {
 
     @Test
     void eachDeclarationBecomesItsCheck() throws Exception {
-        ParsedRequest put = request("PUT", "/b/k", Headers.of("Host", "h"));
+        Request put = request("PUT", "/b/k", Headers.of("Host", "h"));
         assertThat(check(put, "UNSIGNED-PAYLOAD")).isEqualTo(PayloadCheck.UNSIGNED);
         assertThat(check(put, "STREAMING-UNSIGNED-PAYLOAD-TRAILER")).isEqualTo(PayloadCheck.UNSIGNED_TRAILER);
         assertThat(check(put, "AB".repeat(32))).isEqualTo(new PayloadCheck.Sha256("ab".repeat(32)));
         assertThat(check(put, "STREAMING-AWS4-HMAC-SHA256-PAYLOAD")).isInstanceOf(PayloadCheck.SignedChunks.class);
     }
 
-    private PayloadCheck check(ParsedRequest request, String payload) throws RequestException {
+    private PayloadCheck check(Request request, String payload) throws RequestException {
         return authenticator.authenticate(signed(request, payload, NOW), NOW).payload();
     }
 
     @Test
     void nobodysChunksCantBeSigned() throws Exception {
-        ParsedRequest anonymous = request("PUT", "/b/k", Headers.of("Host", "h"));
+        Request anonymous = request("PUT", "/b/k", Headers.of("Host", "h"));
         assertThat(authenticator.authenticate(anonymous, NOW))
                 .isEqualTo(new Authentication(Identity.ANONYMOUS, PayloadCheck.UNSIGNED, anonymous.headers()));
-        ParsedRequest trailer = addHeader(anonymous, "x-amz-content-sha256", "STREAMING-UNSIGNED-PAYLOAD-TRAILER");
+        Request trailer = addHeader(anonymous, "x-amz-content-sha256", "STREAMING-UNSIGNED-PAYLOAD-TRAILER");
         assertThat(authenticator.authenticate(trailer, NOW).payload()).isEqualTo(PayloadCheck.UNSIGNED_TRAILER);
         for (String streaming :
                 List.of("STREAMING-AWS4-HMAC-SHA256-PAYLOAD", "STREAMING-AWS4-HMAC-SHA256-PAYLOAD-TRAILER")) {
-            ParsedRequest signedChunks = addHeader(anonymous, "x-amz-content-sha256", streaming);
+            Request signedChunks = addHeader(anonymous, "x-amz-content-sha256", streaming);
             assertThat(refusal(authenticator, signedChunks, NOW).error()).isEqualTo(RequestError.INVALID_REQUEST);
         }
     }

@@ -21,11 +21,11 @@ import io.coffer.gateway.access.acl.AclMode;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.request.AccessRequest;
+import io.coffer.gateway.http.Peer;
+import io.coffer.gateway.request.AccessQuestion;
 import io.coffer.gateway.request.Identity;
 import io.coffer.gateway.request.Permit;
 import io.coffer.gateway.request.QueryParameters;
-import io.coffer.gateway.request.Request;
 import io.coffer.gateway.request.Target;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -85,21 +85,19 @@ final class RequestFactsTest {
         return headers.build();
     }
 
-    private static AccessRequest request(
+    private static AccessQuestion request(
             Identity identity, String method, String action, String query, String headers) {
         boolean ofBucket = action.equals("s3:ListBucket");
         Target target = ofBucket ? new Target.BucketTarget("bucket") : new Target.ObjectTarget("bucket", "key");
-        return new AccessRequest(
-                new Request(
-                        "id",
+        return new AccessQuestion(
+                AuthFixture.sentBy(
+                        identity,
+                        NOW,
+                        new Peer(new InetSocketAddress("192.0.2.7", 1), "1.3"),
                         method,
                         target,
                         query(query),
-                        headers(headers),
-                        identity,
-                        new InetSocketAddress("192.0.2.7", 1),
-                        "1.3",
-                        NOW),
+                        headers(headers)),
                 Set.of(action),
                 target,
                 BUCKET,
@@ -107,7 +105,7 @@ final class RequestFactsTest {
     }
 
     /** Whether a policy that denies everything with this value denies the request. */
-    private boolean has(String key, String operator, String value, AccessRequest request) throws RequestException {
+    private boolean has(String key, String operator, String value, AccessQuestion request) throws RequestException {
         resources.policyOf("bucket", """
                 {"Version":"2012-10-17","Statement":[
                 {"Effect":"Allow","Principal":"*","Action":"s3:*","Resource":["arn:aws:s3:::bucket","arn:aws:s3:::bucket/*"]},
@@ -182,7 +180,7 @@ final class RequestFactsTest {
             """)
     void aKeyHasTheRequestsValue(String key, String value, String action, String query, String headers)
             throws RequestException {
-        AccessRequest request = request(
+        AccessQuestion request = request(
                 new Identity.Signed(FRIEND, "K"),
                 "PUT",
                 action,
@@ -212,14 +210,14 @@ final class RequestFactsTest {
                 "s3:x-amz-content-sha256"
             })
     void whatTheRequestDoesNotHaveIsAbsent(String key) throws RequestException {
-        AccessRequest request = request(Identity.ANONYMOUS, "PUT", "s3:PutObject", "", "");
+        AccessQuestion request = request(Identity.ANONYMOUS, "PUT", "s3:PutObject", "", "");
         assertThat(has(key, "Null", "true", request)).isTrue();
         assertThat(has(key, "Null", "false", request)).isFalse();
     }
 
     @Test
     void anonymousRequestsAreToldApart() throws RequestException {
-        AccessRequest request = request(Identity.ANONYMOUS, "PUT", "s3:PutObject", "", "");
+        AccessQuestion request = request(Identity.ANONYMOUS, "PUT", "s3:PutObject", "", "");
         assertThat(has("aws:PrincipalType", "StringEquals", "Anonymous", request))
                 .isTrue();
         assertThat(has("aws:userid", "StringEquals", "anonymous", request)).isTrue();
@@ -230,9 +228,9 @@ final class RequestFactsTest {
     @MethodSource("changes")
     void whatABodyWantsChangedIsKnown(String action, VersionChange change, String key, String value)
             throws RequestException {
-        AccessRequest plain = request(new Identity.Signed(FRIEND, "K"), "PUT", action, "", "");
-        AccessRequest changing =
-                new AccessRequest(plain.request(), plain.actions(), plain.resource(), plain.bucket(), null, change);
+        AccessQuestion plain = request(new Identity.Signed(FRIEND, "K"), "PUT", action, "", "");
+        AccessQuestion changing =
+                new AccessQuestion(plain.request(), plain.actions(), plain.resource(), plain.bucket(), null, change);
         assertThat(has(key, "StringEquals", value, changing)).isTrue();
         assertThat(has(key, "StringEquals", value + "x", changing)).isFalse();
         assertThat(has(key, "Null", "true", plain)).isTrue();
@@ -266,7 +264,7 @@ final class RequestFactsTest {
     @ValueSource(strings = {"s3:PutObject", "s3:DeleteObject", "s3:DeleteObjectVersion"})
     void tagsOfWhatIsOverwrittenOrDeletedDecideNothing(String action) throws RequestException {
         resources.put("key", BUCKET.owner(), null, Map.of("team", "red"));
-        AccessRequest request = request(new Identity.Signed(FRIEND, "K"), "PUT", action, "", "");
+        AccessQuestion request = request(new Identity.Signed(FRIEND, "K"), "PUT", action, "", "");
         assertThat(has("s3:ExistingObjectTag/team", "Null", "true", request)).isTrue();
         assertThat(resources.lookups).isZero();
     }
@@ -276,17 +274,15 @@ final class RequestFactsTest {
         InetAddress linkLocal = Inet6Address.getByAddress(
                 "", new byte[] {(byte) 0xfe, (byte) 0x80, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1}, 2);
         Target target = new Target.BucketTarget("bucket");
-        AccessRequest request = new AccessRequest(
-                new Request(
-                        "id",
+        AccessQuestion request = new AccessQuestion(
+                AuthFixture.sentBy(
+                        Identity.ANONYMOUS,
+                        NOW,
+                        new Peer(new InetSocketAddress(linkLocal, 1), null),
                         "GET",
                         target,
                         query(""),
-                        Headers.EMPTY,
-                        Identity.ANONYMOUS,
-                        new InetSocketAddress(linkLocal, 1),
-                        null,
-                        NOW),
+                        Headers.EMPTY),
                 Set.of("s3:ListBucket"),
                 target,
                 BUCKET,
@@ -298,7 +294,7 @@ final class RequestFactsTest {
     @Test
     void tagsOfTheObjectAreLookedUpOnlyWhenTheyAreAskedFor() throws RequestException {
         resources.put("key", BUCKET.owner(), null, Map.of("team", "red"));
-        AccessRequest request = request(new Identity.Signed(FRIEND, "K"), "GET", "s3:GetObject", "", "");
+        AccessQuestion request = request(new Identity.Signed(FRIEND, "K"), "GET", "s3:GetObject", "", "");
         assertThat(has("aws:SourceIp", "IpAddress", "192.0.2.0/24", request)).isTrue();
         assertThat(resources.lookups).isZero();
         assertThat(has("s3:ExistingObjectTag/team", "StringEquals", "red", request))
@@ -325,7 +321,7 @@ final class RequestFactsTest {
 
     @Test
     void whatIsMissingIsToldToWhoMayList() throws RequestException {
-        AccessRequest request = request(Identity.ANONYMOUS, "GET", "s3:GetObject", "", "");
+        AccessQuestion request = request(Identity.ANONYMOUS, "GET", "s3:GetObject", "", "");
         assertThat(authorizer.ask(request)).isNull();
         assertThat(authorizer.mayKnowWhatIsMissing(request)).isFalse();
         resources.bucketAcl = new AccessControlList(List.of(new Grant(new Grantee.AllUsers(), Permission.READ)));
@@ -339,7 +335,7 @@ final class RequestFactsTest {
     void whoMayWriteMayDeleteItsOwnObjects() throws RequestException {
         resources.bucketAcl =
                 new AccessControlList(List.of(new Grant(new Grantee.AuthenticatedUsers(), Permission.WRITE)));
-        AccessRequest request = request(new Identity.Signed(FRIEND, "K"), "DELETE", "s3:DeleteObject", "", "");
+        AccessQuestion request = request(new Identity.Signed(FRIEND, "K"), "DELETE", "s3:DeleteObject", "", "");
         resources.put("key", BUCKET.owner(), null, Map.of());
         assertThat(authorizer.ask(request)).isNull();
         resources.put("key", FRIEND.id(), null, Map.of());
@@ -397,7 +393,7 @@ final class RequestFactsTest {
         Identity friend = new Identity.Signed(FRIEND, "K");
         Identity owner =
                 new Identity.Signed(new Account(BUCKET.owner(), "1".repeat(64), "owner", "", false, true, 0), "K");
-        AccessRequest writing = request(friend, "PUT", "s3:PutObject", "", "x-amz-acl: private");
+        AccessQuestion writing = request(friend, "PUT", "s3:PutObject", "", "x-amz-acl: private");
         assertThat(authorizer.ask(writing)).isNotNull();
         resources.put("key", BUCKET.owner(), null, Map.of());
         assertThat(authorizer.ask(writing)).isNotNull();
@@ -415,7 +411,7 @@ final class RequestFactsTest {
     @ValueSource(strings = {"alias/k", "arn:k"})
     void aKeyForEncryptionIsMeantByItsArnAndByItsNameInTheRequest(String name) throws RequestException {
         resources.keys.put("alias/k", "arn:k");
-        AccessRequest request = request(
+        AccessQuestion request = request(
                 new Identity.Signed(FRIEND, "K"),
                 "PUT",
                 "s3:PutObject",

@@ -12,7 +12,7 @@ import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.Identity;
-import io.coffer.gateway.request.ParsedRequest;
+import io.coffer.gateway.request.Request;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -37,22 +37,16 @@ final class SigV2Test {
         return Base64.getEncoder().encodeToString(mac.doFinal(text.getBytes(charset)));
     }
 
-    private static ParsedRequest withAuthorization(ParsedRequest request, String signature) {
+    private static Request withAuthorization(Request request, String signature) {
         Headers.Builder headers = new Headers.Builder();
         for (Header line : request.headers()) {
             headers.add(line.name(), line.value());
         }
         headers.add("Authorization", "AWS " + ACCESS_KEY + ":" + signature);
-        return new ParsedRequest(
-                request.method(),
-                request.path(),
-                request.rawPath(),
-                request.query(),
-                headers.build(),
-                request.hostBucket());
+        return request.withHeaders(headers.build());
     }
 
-    private static ParsedRequest link(String signed, String... query) throws Exception {
+    private static Request link(String signed, String... query) throws Exception {
         String expires = Long.toString(NOW / 1000 + 60);
         String signature = sign("GET\n\n\n" + expires + "\n" + signed, StandardCharsets.UTF_8);
         List<String> all = new java.util.ArrayList<>(List.of(query));
@@ -62,28 +56,22 @@ final class SigV2Test {
 
     @Test
     void aContentTypeThatALinkWasNotSignedForIsNamedToTheOperator() throws Exception {
-        ParsedRequest link = link("/b/k");
-        ParsedRequest typed = new ParsedRequest(
-                link.method(),
-                link.path(),
-                link.rawPath(),
-                link.query(),
-                Headers.of("Host", "h", "Content-Type", "text/plain"),
-                link.hostBucket());
+        Request link = link("/b/k");
+        Request typed = link.withHeaders(Headers.of("Host", "h", "Content-Type", "text/plain"));
         RequestException refusal = refusal(links, typed, NOW);
         assertThat(refusal.error()).isEqualTo(RequestError.SIGNATURE_DOES_NOT_MATCH);
         assertThat(refusal.why()).endsWith("version 2 signs the Content-Type, too, which is text/plain");
     }
 
-    private static void accepted(Authenticator authenticator, ParsedRequest request) throws Exception {
+    private static void accepted(Authenticator authenticator, Request request) throws Exception {
         assertThat(authenticator.authenticate(request, NOW).identity()).isInstanceOf(Identity.Signed.class);
     }
 
     @Test
     void linksAreTakenWhereSignedHeadersArent() throws Exception {
         accepted(links, link("/b/k"));
-        ParsedRequest plain = request("GET", "/b/k", Headers.of("x-amz-date", DATE));
-        ParsedRequest signed =
+        Request plain = request("GET", "/b/k", Headers.of("x-amz-date", DATE));
+        Request signed =
                 withAuthorization(plain, V2Signature.sign(Secret.of(SECRET), V2Signature.stringToSign(plain, "")));
         accepted(everywhere, signed);
         assertThat(refusal(links, signed, NOW)).hasMessageContaining("Please use AWS4-HMAC-SHA256");
@@ -110,10 +98,10 @@ final class SigV2Test {
                 "retention"
             })
     void youngSubresourcesMayBeMissingInASignedHeaderButNotInALink(String subresource) throws Exception {
-        ParsedRequest plain = request("GET", "/b/k", Headers.of("x-amz-date", DATE), subresource, "", "versionId", "v");
+        Request plain = request("GET", "/b/k", Headers.of("x-amz-date", DATE), subresource, "", "versionId", "v");
         String usual = "GET\n\n\n\nx-amz-date:" + DATE + "\n/b/k?";
         accepted(everywhere, withAuthorization(plain, sign(usual + "versionId=v", StandardCharsets.UTF_8)));
-        ParsedRequest other = withAuthorization(plain, sign(usual + "acl&versionId=v", StandardCharsets.UTF_8));
+        Request other = withAuthorization(plain, sign(usual + "acl&versionId=v", StandardCharsets.UTF_8));
         assertThat(refusal(everywhere, other, NOW).error()).isEqualTo(RequestError.SIGNATURE_DOES_NOT_MATCH);
         assertThat(refusal(everywhere, link("/b/k", subresource, ""), NOW).error())
                 .isEqualTo(RequestError.SIGNATURE_DOES_NOT_MATCH);
@@ -122,11 +110,11 @@ final class SigV2Test {
     @Test
     void whatIsNotAsciiIsSignedAsItIsSent() throws Exception {
         String sent = new String("groß".getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-        ParsedRequest utf8 = request("PUT", "/b/k", Headers.of("x-amz-date", DATE, "x-amz-meta-a", sent));
+        Request utf8 = request("PUT", "/b/k", Headers.of("x-amz-date", DATE, "x-amz-meta-a", sent));
         String text = "PUT\n\n\n\nx-amz-date:" + DATE + "\nx-amz-meta-a:groß\n/b/k";
         accepted(everywhere, withAuthorization(utf8, sign(text, StandardCharsets.UTF_8)));
 
-        ParsedRequest latin = request("PUT", "/b/k", Headers.of("x-amz-date", DATE, "x-amz-meta-a", "groß"));
+        Request latin = request("PUT", "/b/k", Headers.of("x-amz-date", DATE, "x-amz-meta-a", "groß"));
         accepted(everywhere, withAuthorization(latin, sign(text, StandardCharsets.ISO_8859_1)));
         accepted(everywhere, withAuthorization(latin, sign(text, StandardCharsets.UTF_8)));
     }
@@ -135,9 +123,8 @@ final class SigV2Test {
     @ParameterizedTest
     @ValueSource(strings = {"/b/a+c", "/b/a%20c"})
     void aPlusInAPathIsTheSpaceThatWasSigned(String sent) throws Exception {
-        ParsedRequest signed = link("/b/a%20c");
-        accepted(
-                links, new ParsedRequest("GET", "/b/a c", sent, signed.query(), signed.headers(), signed.hostBucket()));
+        Request signed = link("/b/a%20c");
+        accepted(links, new Request("GET", "/b/a c", sent, signed.query(), signed.headers(), signed.hostBucket()));
     }
 
     @Test

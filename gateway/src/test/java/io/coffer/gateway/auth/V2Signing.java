@@ -1,8 +1,8 @@
 package io.coffer.gateway.auth;
 
-import io.coffer.gateway.request.ParsedRequest;
 import io.coffer.gateway.request.QueryParameters;
 import io.coffer.gateway.request.QueryParameters.Parameter;
+import io.coffer.gateway.request.Request;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,11 +11,11 @@ public final class V2Signing {
     private V2Signing() {}
 
     /** The header of a request that carries {@code x-amz-date}. */
-    public static String authorization(ParsedRequest request) {
+    public static String authorization(Request request) {
         return "AWS " + AuthFixture.ACCESS_KEY + ":" + sign(request, "");
     }
 
-    public static QueryParameters link(ParsedRequest request, long expiresSeconds) {
+    public static QueryParameters link(Request request, long expiresSeconds) {
         String expires = Long.toString(expiresSeconds);
         List<Parameter> parameters = new ArrayList<>(request.query().list());
         parameters.add(new Parameter("AWSAccessKeyId", AuthFixture.ACCESS_KEY));
@@ -24,7 +24,7 @@ public final class V2Signing {
         return new QueryParameters(parameters);
     }
 
-    private static String sign(ParsedRequest request, String date) {
+    private static String sign(Request request, String date) {
         return V2Signature.sign(Secret.of(AuthFixture.SECRET), V2Signature.stringToSign(request, date));
     }
 }

@@ -24,15 +24,15 @@ class HttpProxyTest {
 
     /** Answers with the client's address, port and TLS. */
     private static final ExchangeHandler WHO = exchange -> {
-        RequestHead head = exchange.head();
+        Peer peer = exchange.peer();
         Handlers.respond(
                 exchange,
                 200,
-                head.remote().getAddress().getHostAddress()
+                peer.address().getAddress().getHostAddress()
                         + ' '
-                        + (head.remote().getPort() == 50_000)
+                        + (peer.address().getPort() == 50_000)
                         + ' '
-                        + head.tls());
+                        + peer.tls());
     };
 
     private static RunningServer server(Predicate<InetAddress> proxies) throws IOException {

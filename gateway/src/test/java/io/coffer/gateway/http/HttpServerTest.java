@@ -35,23 +35,24 @@ class HttpServerTest {
 
     @Test
     void theHeadIsAsItWasSent() throws Exception {
-        CompletableFuture<RequestHead> seen = new CompletableFuture<>();
+        CompletableFuture<Exchange> seen = new CompletableFuture<>();
         try (RunningServer server = RunningServer.of(exchange -> {
-                    seen.complete(exchange.head());
+                    seen.complete(exchange);
                     Handlers.respond(exchange, 200, "");
                 });
                 RawClient client = server.connect()) {
             client.send("FROBNICATE /%2F//./x HTTP/1.0\r\nX-A:  b  c \t\r\nx-a:\r\nX-Latin: caf\u00e9\r\n\r\n")
                     .read();
-            RequestHead head = seen.get(5, TimeUnit.SECONDS);
+            RequestHead head = seen.get(5, TimeUnit.SECONDS).head();
             assertThat(head.method()).isEqualTo("FROBNICATE");
             assertThat(head.target()).isEqualTo("/%2F//./x");
-            assertThat(head.protocol()).isEqualTo("HTTP/1.0");
+            assertThat(head.minorVersion()).isZero();
             assertThat(head.headers())
                     .containsExactly(
                             new Header("X-A", "b  c"), new Header("x-a", ""), new Header("X-Latin", "caf\u00e9"));
-            assertThat(head.secure()).isFalse();
-            assertThat(head.remote().getPort()).isEqualTo(client.socket().getLocalPort());
+            assertThat(seen.get().peer().tls()).isNull();
+            assertThat(seen.get().peer().address().getPort())
+                    .isEqualTo(client.socket().getLocalPort());
         }
     }
 

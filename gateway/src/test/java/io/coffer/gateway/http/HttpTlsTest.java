@@ -81,9 +81,9 @@ class HttpTlsTest {
                             200,
                             Headers.of(
                                     "X-Secure",
-                                    Boolean.toString(exchange.head().secure()),
+                                    Boolean.toString(exchange.peer().tls() != null),
                                     "X-Tls",
-                                    String.valueOf(exchange.head().tls()))),
+                                    String.valueOf(exchange.peer().tls()))),
                     ByteBuffer.wrap(body));
         });
         byte[] body = new byte[1 << 20];

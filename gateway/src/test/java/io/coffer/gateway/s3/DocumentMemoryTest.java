@@ -13,11 +13,11 @@ import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.http.RequestBody;
 import io.coffer.gateway.request.Identity;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Documents;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -41,7 +41,7 @@ final class DocumentMemoryTest {
                     Set.of("s3:DeleteObject"),
                     BodyPolicy.document(LONGEST))) {
                 @Override
-                public S3Response handle(S3Request request) throws RequestException, IOException {
+                public S3Response handle(Request request) throws RequestException, IOException {
                     ByteBuffer document = Documents.read(request);
                     withTheDocument.run();
                     return S3Response.empty(200, Headers.of("x-length", Integer.toString(document.remaining())));

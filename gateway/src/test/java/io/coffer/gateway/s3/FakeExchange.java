@@ -3,6 +3,7 @@ package io.coffer.gateway.s3;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.gateway.http.Exchange;
 import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.http.Peer;
 import io.coffer.gateway.http.RequestBody;
 import io.coffer.gateway.http.RequestHead;
 import io.coffer.gateway.http.ResponseHead;
@@ -40,8 +41,7 @@ public class FakeExchange implements Exchange {
                         .add("Content-Length", Integer.toString(content.length))
                         .build()
                 : headers;
-        this.head =
-                new RequestHead(method, target, "HTTP/1.1", all, InetSocketAddress.createUnresolved("client", 1), null);
+        this.head = new RequestHead(method, target, 1, all, content.length, true, false);
         this.content = content;
     }
 
@@ -64,6 +64,11 @@ public class FakeExchange implements Exchange {
     @Override
     public RequestHead head() {
         return head;
+    }
+
+    @Override
+    public Peer peer() {
+        return new Peer(InetSocketAddress.createUnresolved("client", 1), null);
     }
 
     @Override

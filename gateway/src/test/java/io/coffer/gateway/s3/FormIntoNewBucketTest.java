@@ -10,10 +10,10 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.form.FormText;
 import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.io.IOException;
 import java.util.List;
@@ -36,14 +36,14 @@ final class FormIntoNewBucketTest {
             new PipelineFixture.Spy(new OperationSpec(
                     "PostObject", Route.of("POST", Route.Kind.BUCKET), Set.of("s3:PutObject"), BodyPolicy.DATA)) {
                 @Override
-                public S3Response handle(S3Request request) throws RequestException, IOException {
+                public S3Response handle(Request request) throws RequestException, IOException {
                     long read = 0;
                     for (var piece = request.body().read();
                             piece != null;
                             piece = request.body().read()) {
                         read += piece.remaining();
                     }
-                    if (request.authorized().id().value() == 1) {
+                    if (request.authorizedBucket().id().value() == 1) {
                         throw new RequestException(RequestError.NO_SUCH_BUCKET);
                     }
                     return S3Response.empty(200, Headers.of("x-read", Long.toString(read)));

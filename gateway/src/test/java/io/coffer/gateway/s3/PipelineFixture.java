@@ -29,14 +29,11 @@ import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.http.RequestHead;
-import io.coffer.gateway.request.ParsedRequest;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -106,7 +103,7 @@ final class PipelineFixture {
     /** An operation that remembers its requests. */
     static class Spy implements Operation {
         private final OperationSpec spec;
-        final List<S3Request> requests = new ArrayList<>();
+        final List<Request> requests = new ArrayList<>();
 
         Spy(OperationSpec spec) {
             this.spec = spec;
@@ -118,7 +115,7 @@ final class PipelineFixture {
         }
 
         @Override
-        public S3Response handle(S3Request request) throws RequestException, IOException {
+        public S3Response handle(Request request) throws RequestException, IOException {
             requests.add(request);
             return S3Response.empty(200, Headers.EMPTY);
         }
@@ -150,18 +147,9 @@ final class PipelineFixture {
     }
 
     /** What is to be signed of a request line and headers, told apart as the pipeline does. */
-    static ParsedRequest toSign(String method, String target, Headers headers) {
+    static Request toSign(String method, String target, Headers headers) {
         try {
-            ParsedRequest parsed = new RequestParser(List.of("s3.example.com"))
-                    .parse(new RequestHead(
-                            method,
-                            target,
-                            "HTTP/1.1",
-                            headers,
-                            InetSocketAddress.createUnresolved("client", 1),
-                            null));
-            return new ParsedRequest(
-                    method, parsed.path(), parsed.rawPath(), parsed.query(), headers, parsed.hostBucket());
+            return new RequestParser(List.of("s3.example.com")).parse(method, target, headers);
         } catch (RequestException e) {
             throw new AssertionError(target, e);
         }

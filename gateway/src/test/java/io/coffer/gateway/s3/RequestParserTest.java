@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.http.RequestHead;
-import io.coffer.gateway.request.ParsedRequest;
+import io.coffer.gateway.http.Peer;
+import io.coffer.gateway.payload.PayloadCheck;
+import io.coffer.gateway.request.Authentication;
+import io.coffer.gateway.request.Identity;
+import io.coffer.gateway.request.Permit;
 import io.coffer.gateway.request.QueryParameters.Parameter;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.request.Target;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -21,14 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RequestParserTest {
     private final RequestParser parser = new RequestParser(List.of("example.com", "S3.Example.com"));
 
-    private ParsedRequest parse(String host, String target) throws RequestException {
-        return parser.parse(new RequestHead(
-                "GET",
-                target,
-                "HTTP/1.1",
-                Headers.of("Host", host),
-                InetSocketAddress.createUnresolved("client", 1),
-                null));
+    private Request parse(String host, String target) throws RequestException {
+        return parser.parse("GET", target, Headers.of("Host", host));
     }
 
     private Target target(String target) throws RequestException {
@@ -151,7 +149,7 @@ final class RequestParserTest {
                 "[::1]:9000, -",
             })
     void theHostNamesABucketUnderABaseDomain(String host, String bucket) throws RequestException {
-        ParsedRequest parsed = parse(host, "/x/y");
+        Request parsed = parse(host, "/x/y");
         assertThat(parsed.hostBucket()).isEqualTo(bucket);
         assertThat(parsed.target())
                 .isEqualTo(bucket == null ? new Target.ObjectTarget("x", "y") : new Target.ObjectTarget(bucket, "x/y"));
@@ -162,5 +160,20 @@ final class RequestParserTest {
         assertThat(parse("b.s3.example.com", "/").target()).isEqualTo(new Target.BucketTarget("b"));
         assertThat(parse("b.s3.example.com", "//").target()).isEqualTo(new Target.ObjectTarget("b", "/"));
         assertThat(parse("b.s3.example.com", "/k").resource()).isEqualTo("/b/k");
+    }
+
+    @Test
+    void aRequestHasNoSenderAndNoPermitBeforeTheyWereEstablished() throws RequestException {
+        Request parsed = parse("localhost", "/bucket/key");
+        assertThatThrownBy(parsed::identity).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> parsed.authorized(null, Permit.ANY)).isInstanceOf(IllegalStateException.class);
+
+        Request known = parsed.authenticated(
+                "id",
+                new Authentication(Identity.ANONYMOUS, PayloadCheck.UNSIGNED, parsed.headers()),
+                new Peer(InetSocketAddress.createUnresolved("client", 1), null),
+                0);
+        assertThatThrownBy(known::permit).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(known.withKey("other")::identity).isInstanceOf(IllegalStateException.class);
     }
 }

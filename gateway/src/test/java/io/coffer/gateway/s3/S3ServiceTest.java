@@ -15,12 +15,12 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.http.ResponseSink;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.request.Target;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
 import io.coffer.gateway.s3.operation.Route.Kind;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -60,7 +60,7 @@ final class S3ServiceTest {
     /** What an operation does instead of answering 200. */
     @FunctionalInterface
     private interface Script {
-        S3Response run(S3Request request) throws RequestException, IOException;
+        S3Response run(Request request) throws RequestException, IOException;
     }
 
     private static final class Scripted extends PipelineFixture.Spy {
@@ -71,7 +71,7 @@ final class S3ServiceTest {
         }
 
         @Override
-        public S3Response handle(S3Request request) throws RequestException, IOException {
+        public S3Response handle(Request request) throws RequestException, IOException {
             super.handle(request);
             return script.run(request);
         }
@@ -104,11 +104,11 @@ final class S3ServiceTest {
         assertThat(id).matches("[0-9A-F]{16}");
         assertThat(exchange.headers().first("x-amz-id-2")).matches("[A-Za-z0-9+/]{32}");
         assertThat(exchange.headers().first("Server")).isEqualTo("Coffer");
-        S3Request seen = get.requests.getFirst();
-        assertThat(seen.requestId()).isEqualTo(id);
+        Request seen = get.requests.getFirst();
+        assertThat(seen.id()).isEqualTo(id);
         assertThat(seen.target()).isEqualTo(new Target.ObjectTarget("mine", "a key"));
         assertThat(seen.host()).isEqualTo("http://localhost:9000");
-        assertThat(seen.authorized().id()).isEqualTo(new BucketId(1));
+        assertThat(seen.authorizedBucket().id()).isEqualTo(new BucketId(1));
     }
 
     @Test
@@ -433,7 +433,7 @@ final class S3ServiceTest {
         S3Service service = service();
         assertThat(run(service, signed(mine(), "GET", "/mine/k")).status()).isEqualTo(200);
         get.script = request -> {
-            if (request.authorized().id().value() == 1) {
+            if (request.authorizedBucket().id().value() == 1) {
                 throw new RequestException(RequestError.NO_SUCH_BUCKET);
             }
             return S3Response.empty(200, Headers.EMPTY);
@@ -460,7 +460,7 @@ final class S3ServiceTest {
                     piece = request.body().read()) {
                 all.put(piece);
             }
-            if (request.authorized().id().value() == 1) {
+            if (request.authorizedBucket().id().value() == 1) {
                 throw new RequestException(RequestError.NO_SUCH_BUCKET);
             }
             stored.add(all.array());

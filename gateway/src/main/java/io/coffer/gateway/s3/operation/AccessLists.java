@@ -22,6 +22,7 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.request.Identity;
 import io.coffer.gateway.request.PublicBlocks;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.xml.AccessControlPolicy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -85,7 +86,7 @@ public final class AccessLists {
     }
 
     /** What the headers of a write make of its object. AccessControlListNotSupported where there are no lists. */
-    public Written ofWrite(S3Request request, Bucket bucket) throws RequestException {
+    public Written ofWrite(Request request, Bucket bucket) throws RequestException {
         AclRequest asked = request.write().acl();
         if (!count(bucket)) {
             if (!isOwners(asked, bucket, request)) {
@@ -119,7 +120,7 @@ public final class AccessLists {
     }
 
     /** Whether it leaves everything to the owner of the bucket. */
-    private boolean isOwners(AclRequest asked, Bucket bucket, S3Request request) throws RequestException {
+    private boolean isOwners(AclRequest asked, Bucket bucket, Request request) throws RequestException {
         return switch (asked) {
             case AclRequest.Nothing() -> true;
             case AclRequest.Canned(CannedAcl acl) ->
@@ -136,7 +137,7 @@ public final class AccessLists {
      * Amazon takes only the one that gives the owner of the bucket everything. From that owner {@code private} asks for just this, and rclone
      * before version 1.61, as Debian and Ubuntu have it, sends it with every write; anybody else would be promised what isn't so.
      */
-    private static boolean isTakenWithoutLists(CannedAcl acl, Bucket bucket, S3Request request) {
+    private static boolean isTakenWithoutLists(CannedAcl acl, Bucket bucket, Request request) {
         return acl == CannedAcl.BUCKET_OWNER_FULL_CONTROL
                 || acl == CannedAcl.PRIVATE
                         && request.identity() instanceof Identity.Signed writer
@@ -144,7 +145,7 @@ public final class AccessLists {
     }
 
     /** The writer, unless it leaves its object to the bucket's owner; what nobody wrote belongs to the bucket's owner. */
-    private static AccountId ownerOfNew(S3Request request, Bucket bucket, AclRequest asked) {
+    private static AccountId ownerOfNew(Request request, Bucket bucket, AclRequest asked) {
         if (!(request.identity() instanceof Identity.Signed writer)) {
             return bucket.owner();
         }
@@ -158,7 +159,7 @@ public final class AccessLists {
      * Tools do that: s3cmd gives each copy the list that it has read of the source. AccessControlListNotSupported if it asks for anything else
      * there.
      */
-    public @Nullable AccessControlList ofReplacement(S3Request request, Bucket bucket, AccountId owner)
+    public @Nullable AccessControlList ofReplacement(Request request, Bucket bucket, AccountId owner)
             throws RequestException, IOException {
         if (!count(bucket)) {
             if (!isOwners(replacement(request, canonicalOwner(bucket, request)), bucket, request)) {
@@ -174,7 +175,7 @@ public final class AccessLists {
         return acl;
     }
 
-    private static AclRequest replacement(S3Request request, String owner) throws RequestException, IOException {
+    private static AclRequest replacement(Request request, String owner) throws RequestException, IOException {
         AclRequest asked = request.write().acl();
         ByteBuffer document = Documents.read(request);
         if (asked instanceof AclRequest.Nothing) {
@@ -197,7 +198,7 @@ public final class AccessLists {
 
     /** The list of a bucket that is about to be made; null where only its owner has anything. */
     public @Nullable AccessControlPolicy ofNewBucket(
-            S3Request request, Identity.Signed owner, @Nullable ObjectOwnership ownership) throws RequestException {
+            Request request, Identity.Signed owner, @Nullable ObjectOwnership ownership) throws RequestException {
         AclRequest asked = request.write().acl();
         if (asked instanceof AclRequest.Nothing) {
             return null;
@@ -217,7 +218,7 @@ public final class AccessLists {
     }
 
     /** The list of a bucket: what is granted now, whatever there was before. */
-    public AccessControlPolicy of(Bucket bucket, S3Request request) throws RequestException {
+    public AccessControlPolicy of(Bucket bucket, Request request) throws RequestException {
         AccessControlPolicy found = count(bucket)
                 ? documents.find(bucket, DocumentKind.ACL, AccessControlPolicy.class, AccessControlPolicy::parseStored)
                 : null;
@@ -225,7 +226,7 @@ public final class AccessLists {
     }
 
     /** The list of an object, which may be its bucket's; where grants don't count, all that is in a bucket is its owner's. */
-    public AccessControlPolicy of(Bucket bucket, AccountId owner, @Nullable AccessControlList acl, S3Request request)
+    public AccessControlPolicy of(Bucket bucket, AccountId owner, @Nullable AccessControlList acl, Request request)
             throws RequestException {
         if (mode == AclMode.BUCKET_ONLY) {
             return of(bucket, request);
@@ -238,7 +239,7 @@ public final class AccessLists {
     }
 
     /** Whether an object may get this list: any, or where only buckets have lists, that of its bucket. */
-    public void requireForObject(Bucket bucket, AccessControlList acl, S3Request request) throws RequestException {
+    public void requireForObject(Bucket bucket, AccessControlList acl, Request request) throws RequestException {
         if (mode == AclMode.BUCKET_ONLY) {
             List<Grant> ofBucket = of(bucket, request).acl().grants();
             if (!new HashSet<>(ofBucket).equals(new HashSet<>(acl.grants()))) {
@@ -258,7 +259,7 @@ public final class AccessLists {
     }
 
     /** Who owns a bucket, as lists write it. */
-    public String canonicalOwner(Bucket bucket, S3Request request) throws RequestException {
+    public String canonicalOwner(Bucket bucket, Request request) throws RequestException {
         return new Owners(metadata, request.identity(), Set.of(bucket.owner())).canonicalId(bucket.owner());
     }
 }

@@ -5,6 +5,7 @@ import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.request.Request;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +22,8 @@ public final class Buckets {
     }
 
     /** The bucket of the request's target. NoSuchBucket, or AccessDenied when it isn't whose the client expects. */
-    public Bucket of(S3Request request) throws RequestException {
-        Bucket authorized = request.authorized();
+    public Bucket of(Request request) throws RequestException {
+        Bucket authorized = request.authorizedBucket();
         Bucket bucket = authorized == null ? metadata.bucket(request.bucket()) : authorized;
         checkOwner(bucket, request.headers().first(EXPECTED_OWNER));
         return bucket;

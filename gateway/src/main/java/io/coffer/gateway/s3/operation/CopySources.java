@@ -15,8 +15,9 @@ import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.header.WriteConditions;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.AccessCheck;
-import io.coffer.gateway.request.AccessRequest;
+import io.coffer.gateway.request.AccessQuestion;
 import io.coffer.gateway.request.Permit;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.request.Target;
 import java.util.Map;
 import java.util.Set;
@@ -48,7 +49,7 @@ public final class CopySources {
         }
     }
 
-    public Source open(S3Request request) throws RequestException {
+    public Source open(Request request) throws RequestException {
         Headers headers = request.headers();
         CopySource name = CopySource.parse(String.valueOf(headers.first(CopySource.HEADER)));
         VersionSelector asked = name.version();
@@ -66,37 +67,33 @@ public final class CopySources {
     }
 
     /** The same, with its tags. AccessDenied unless they may be read there, and written to the request's target. */
-    public Source openWithTags(S3Request request, Bucket target) throws RequestException {
+    public Source openWithTags(Request request, Bucket target) throws RequestException {
         Source source = open(request);
         Map<String, String> tags = source.version().attributes().tags();
         if (!tags.isEmpty()) {
             access.require(question(request, source.name(), READ_TAGS, source.bucket()))
                     .check(source.version());
             VersionChange written = new VersionChange.Tags(tags);
-            access.require(new AccessRequest(request.request(), WRITE_TAGS, request.target(), target, null, written));
+            access.require(new AccessQuestion(request, WRITE_TAGS, request.target(), target, null, written));
         }
         return source;
     }
 
-    private static AccessRequest question(S3Request request, CopySource name, Set<String> actions, Bucket bucket) {
-        return new AccessRequest(
-                request.request(),
-                actions,
-                new Target.ObjectTarget(name.bucket(), name.key()),
-                bucket,
-                name.versionId());
+    private static AccessQuestion question(Request request, CopySource name, Set<String> actions, Bucket bucket) {
+        return new AccessQuestion(
+                request, actions, new Target.ObjectTarget(name.bucket(), name.key()), bucket, name.versionId());
     }
 
     /** Who may not list a bucket isn't told what is missing in it. */
-    private ObjectVersion findOrDeny(S3Request request, Bucket bucket, CopySource name, VersionSelector asked)
+    private ObjectVersion findOrDeny(Request request, Bucket bucket, CopySource name, VersionSelector asked)
             throws RequestException {
         try {
             return find(bucket, name, asked);
         } catch (RequestException e) {
             boolean missing = e.error() == RequestError.NO_SUCH_KEY || e.error() == RequestError.NO_SUCH_VERSION;
             if (missing
-                    && access.ask(new AccessRequest(
-                                    request.request(), LIST, new Target.BucketTarget(name.bucket()), bucket, null))
+                    && access.ask(new AccessQuestion(
+                                    request, LIST, new Target.BucketTarget(name.bucket()), bucket, null))
                             == null) {
                 throw new RequestException(RequestError.ACCESS_DENIED)
                         .because("the source doesn't exist, and who may not list its bucket isn't told so");

@@ -5,6 +5,7 @@ import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.payload.BodyDigests;
 import io.coffer.gateway.payload.ExpectedDigests;
 import io.coffer.gateway.payload.ObjectBody;
+import io.coffer.gateway.request.Request;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -17,12 +18,12 @@ public final class Documents {
     private Documents() {}
 
     /** The body, which must be what the request's Content-MD5 and checksum say. */
-    public static ByteBuffer read(S3Request request) throws RequestException, IOException {
+    public static ByteBuffer read(Request request) throws RequestException, IOException {
         return verified(request, ExpectedDigests.from(request.headers()));
     }
 
     /** The same, of a request that must have one and must say so. */
-    public static ByteBuffer readPromised(S3Request request) throws RequestException, IOException {
+    public static ByteBuffer readPromised(Request request) throws RequestException, IOException {
         ExpectedDigests expected = ExpectedDigests.from(request.headers());
         if (!expected.any()) {
             throw new RequestException(
@@ -37,7 +38,7 @@ public final class Documents {
     }
 
     /** The body of a request that must have one. */
-    public static ByteBuffer readRequired(S3Request request) throws RequestException, IOException {
+    public static ByteBuffer readRequired(Request request) throws RequestException, IOException {
         ByteBuffer document = read(request);
         if (!document.hasRemaining()) {
             throw new RequestException(RequestError.MISSING_REQUEST_BODY);
@@ -45,8 +46,7 @@ public final class Documents {
         return document;
     }
 
-    private static ByteBuffer verified(S3Request request, ExpectedDigests expected)
-            throws RequestException, IOException {
+    private static ByteBuffer verified(Request request, ExpectedDigests expected) throws RequestException, IOException {
         ByteBuffer document = readUnverified(request);
         if (expected.any()) {
             try (BodyDigests digests = expected.digestsWith(document.remaining(), false)) {
@@ -58,7 +58,7 @@ public final class Documents {
     }
 
     /** The body of a request whose checksum headers are about something else. */
-    public static ByteBuffer readUnverified(S3Request request) throws RequestException, IOException {
+    public static ByteBuffer readUnverified(Request request) throws RequestException, IOException {
         ObjectBody body = request.body();
         byte[] bytes = {};
         int length = 0;

@@ -2,6 +2,7 @@ package io.coffer.gateway.s3.operation;
 
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.request.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Query parameters that listings have in common. */
@@ -9,13 +10,13 @@ public final class ListParameters {
     private ListParameters() {}
 
     /** The value of a parameter; empty when it is absent. */
-    public static String text(S3Request request, String name) {
+    public static String text(Request request, String name) {
         String value = request.query().first(name);
         return value == null ? "" : value;
     }
 
     /** The delimiter; null when there is none, or an empty one, which means the same. */
-    public static @Nullable String delimiter(S3Request request) {
+    public static @Nullable String delimiter(Request request) {
         String delimiter = text(request, "delimiter");
         return delimiter.isEmpty() ? null : delimiter;
     }
@@ -33,7 +34,7 @@ public final class ListParameters {
         return end < 0 ? marker : marker.substring(0, end + delimiter.length());
     }
 
-    public static boolean urlEncoded(S3Request request) throws RequestException {
+    public static boolean urlEncoded(Request request) throws RequestException {
         String encoding = request.query().first("encoding-type");
         if (encoding == null) {
             return false;
@@ -45,7 +46,7 @@ public final class ListParameters {
     }
 
     /** How many entries a page may have: what was asked for, at most {@link Limits#MAX_PAGE}. */
-    public static int limit(S3Request request, String name) throws RequestException {
+    public static int limit(Request request, String name) throws RequestException {
         return Math.min(number(name, request.query().first(name), Limits.MAX_PAGE), Limits.MAX_PAGE);
     }
 

@@ -20,6 +20,7 @@ import io.coffer.gateway.payload.BodySealer;
 import io.coffer.gateway.payload.DataKeys;
 import io.coffer.gateway.payload.DataSeal;
 import io.coffer.gateway.payload.WrappingKey;
+import io.coffer.gateway.request.Request;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -114,22 +115,22 @@ public final class ObjectEncryption {
     }
 
     /** Of an object, or of an upload. */
-    public Chosen ofWrite(S3Request request, Bucket bucket) throws RequestException {
+    public Chosen ofWrite(Request request, Bucket bucket) throws RequestException {
         return ofWrite(request, bucket, null);
     }
 
     /** Of a copy: one with the source's own key has the source's encryption, and may share its bytes. */
-    public CopyEncryption ofCopy(S3Request request, Bucket bucket, ObjectVersion source) throws RequestException {
+    public CopyEncryption ofCopy(Request request, Bucket bucket, ObjectVersion source) throws RequestException {
         Chosen chosen = ofWrite(request, bucket, source.attributes().encryption());
         return new CopyEncryption(chosen, ofRead(request, source, CustomerKey.Place.SOURCE));
     }
 
     /** Of a part that is copied. */
-    public CopyEncryption ofPartCopy(S3Request request, Upload upload, ObjectVersion source) throws RequestException {
+    public CopyEncryption ofPartCopy(Request request, Upload upload, ObjectVersion source) throws RequestException {
         return new CopyEncryption(ofPart(request, upload), ofRead(request, source, CustomerKey.Place.SOURCE));
     }
 
-    private Chosen ofWrite(S3Request request, Bucket bucket, @Nullable Encryption source) throws RequestException {
+    private Chosen ofWrite(Request request, Bucket bucket, @Nullable Encryption source) throws RequestException {
         return switch (request.write().encryption(mayTravel(request))) {
             case Wish.Nothing() -> byDefault(request, bucket);
             case Wish.StoreKey() -> storeKey();
@@ -146,7 +147,7 @@ public final class ObjectEncryption {
         return new Encryption(Encryption.Method.CUSTOMER_KEY, "", "", false, KeyCheck.of(key.bytes(), random));
     }
 
-    private Chosen byDefault(S3Request request, Bucket bucket) throws RequestException {
+    private Chosen byDefault(Request request, Bucket bucket) throws RequestException {
         BucketEncryption set = bucket.settings().encryption();
         if (set == null || set.method() == null) {
             return keys.encryptsByDefault() ? storeKey() : new Chosen(null, null, null);
@@ -168,7 +169,7 @@ public final class ObjectEncryption {
         return new Chosen(Encryption.STORE_KEY, keys.wrapping(keys.builtIn(BuiltInKey.STORE), ""), null);
     }
 
-    private Chosen managedKey(S3Request request, @Nullable String name, String context, boolean bucketKey)
+    private Chosen managedKey(Request request, @Nullable String name, String context, boolean bucketKey)
             throws RequestException {
         requireOffered();
         MasterKey key = name == null ? keys.builtIn(BuiltInKey.MANAGED) : keys.named(name);
@@ -202,7 +203,7 @@ public final class ObjectEncryption {
         }
     }
 
-    private boolean mayTravel(S3Request request) {
+    private boolean mayTravel(Request request) {
         return request.secure() || rule != CustomerKeyRule.HTTPS;
     }
 
@@ -212,7 +213,7 @@ public final class ObjectEncryption {
     }
 
     /** Of a part of an upload, which is encrypted as the upload says. */
-    public Chosen ofPart(S3Request request, Upload upload) throws RequestException {
+    public Chosen ofPart(Request request, Upload upload) throws RequestException {
         EncryptionHeaders.refuseMethod(request.headers());
         CustomerKey customers = CustomerKey.parse(request.headers(), CustomerKey.Place.TARGET, mayTravel(request));
         Encryption encryption = upload.attributes().encryption();
@@ -252,7 +253,7 @@ public final class ObjectEncryption {
     }
 
     /** A completion needn't have the customer's key of its upload; one that has must have the right one. */
-    public void checkCompletion(S3Request request, Upload upload) throws RequestException {
+    public void checkCompletion(Request request, Upload upload) throws RequestException {
         CustomerKey customers = CustomerKey.parse(request.headers(), CustomerKey.Place.TARGET, mayTravel(request));
         Encryption encryption = upload.attributes().encryption();
         if (customers != null && (encryption == null || !isKeyOf(encryption, customers))) {
@@ -267,7 +268,7 @@ public final class ObjectEncryption {
      *
      * @param place where the request has the customer's key
      */
-    public @Nullable DataKeys ofRead(S3Request request, ObjectVersion version, CustomerKey.Place place)
+    public @Nullable DataKeys ofRead(Request request, ObjectVersion version, CustomerKey.Place place)
             throws RequestException {
         CustomerKey customers = CustomerKey.parse(request.headers(), place, mayTravel(request));
         Encryption encryption = version.attributes().encryption();
@@ -306,8 +307,7 @@ public final class ObjectEncryption {
     }
 
     /** What the reader of a version is told; its key, if it has one of the customer's, has been checked. */
-    public static void write(S3Request request, ObjectVersion version, Headers.Builder response)
-            throws RequestException {
+    public static void write(Request request, ObjectVersion version, Headers.Builder response) throws RequestException {
         Encryption encryption = version.attributes().encryption();
         EncryptionHeaders.write(encryption, response);
         if (encryption != null && encryption.method() == Encryption.Method.CUSTOMER_KEY) {

@@ -1,6 +1,7 @@
 package io.coffer.gateway.s3.operation;
 
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.request.Request;
 import java.io.IOException;
 
 /** One S3 operation. Stateless; runs on the request's virtual thread, in blocking style. */
@@ -13,5 +14,5 @@ public interface Operation {
      * @throws RequestException the client's fault or a defined refusal
      * @throws IOException if the connection is gone
      */
-    S3Response handle(S3Request request) throws RequestException, IOException;
+    S3Response handle(Request request) throws RequestException, IOException;
 }

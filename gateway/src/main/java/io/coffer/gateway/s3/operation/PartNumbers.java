@@ -2,6 +2,7 @@ package io.coffer.gateway.s3.operation;
 
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.request.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Part numbers as clients write them. */
@@ -13,13 +14,13 @@ public final class PartNumbers {
     private PartNumbers() {}
 
     /** The part that a read asks for; 0 when it asks for none. */
-    public static int ofRead(S3Request request) throws RequestException {
+    public static int ofRead(Request request) throws RequestException {
         String text = request.query().first(PARAMETER);
         return text == null ? 0 : parse(text);
     }
 
     /** The number of the part that is uploaded. */
-    public static int ofUpload(S3Request request) throws RequestException {
+    public static int ofUpload(Request request) throws RequestException {
         return parse(request.query().first(PARAMETER));
     }
 

@@ -8,6 +8,7 @@ import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.HttpDate;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.placement.UsableSpace;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.request.Target;
 import io.coffer.gateway.xml.CapacityInfo;
 import io.coffer.gateway.xml.SystemInfo;
@@ -51,7 +52,7 @@ public final class SystemFiles {
             }
 
             @Override
-            public S3Response handle(S3Request request) throws RequestException, IOException {
+            public S3Response handle(Request request) throws RequestException, IOException {
                 S3Response answer = answer(spec().name(), request);
                 return answer == null ? operation.handle(request) : answer;
             }
@@ -59,7 +60,7 @@ public final class SystemFiles {
     }
 
     /** Null for what isn't about these files, or asks for what they haven't. */
-    private @Nullable S3Response answer(String operation, S3Request request) throws RequestException {
+    private @Nullable S3Response answer(String operation, Request request) throws RequestException {
         if (!(request.target() instanceof Target.ObjectTarget(String _, String key)) || !key.startsWith(FOLDER)) {
             return null;
         }
@@ -77,7 +78,7 @@ public final class SystemFiles {
         return whole && !request.query().contains("versionId") ? file(key, request) : null;
     }
 
-    private S3Response file(String key, S3Request request) throws RequestException {
+    private S3Response file(String key, Request request) throws RequestException {
         Bucket bucket = buckets.of(request);
         ByteBuffer document = key.equals(SYSTEM) ? new SystemInfo(MODEL).toXml() : capacity(bucket);
         Headers headers = new Headers.Builder()

@@ -5,14 +5,14 @@ import io.coffer.common.metadata.BucketSetting;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.object.BucketChanges;
-import io.coffer.gateway.s3.operation.S3Request;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.xml.AccelerateConfiguration;
 import java.nio.ByteBuffer;
 
 /** Whether acceleration of a bucket was suspended explicitly; it never is on. */
 record AccelerationCodec(BucketChanges changes) implements ConfigurationCodec<Boolean> {
     @Override
-    public Boolean parse(ByteBuffer document, S3Request request) throws RequestException {
+    public Boolean parse(ByteBuffer document, Request request) throws RequestException {
         AccelerateConfiguration.check(document);
         return true;
     }
@@ -23,7 +23,7 @@ record AccelerationCodec(BucketChanges changes) implements ConfigurationCodec<Bo
     }
 
     @Override
-    public void put(Bucket bucket, Boolean suspended, S3Request request) throws RequestException {
+    public void put(Bucket bucket, Boolean suspended, Request request) throws RequestException {
         if (bucket.name().indexOf('.') >= 0) {
             throw new RequestException(
                     RequestError.INVALID_REQUEST,

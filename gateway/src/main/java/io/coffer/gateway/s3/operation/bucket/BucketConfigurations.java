@@ -5,6 +5,7 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.BucketChanges;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.AccessLists;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.Documents;
@@ -14,7 +15,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -188,7 +188,7 @@ public final class BucketConfigurations {
     /** How a document is read: whether the client has to promise what is in it. */
     @FunctionalInterface
     private interface Reading {
-        ByteBuffer of(S3Request request) throws RequestException, IOException;
+        ByteBuffer of(Request request) throws RequestException, IOException;
     }
 
     /** Adds the operations of one configuration. */

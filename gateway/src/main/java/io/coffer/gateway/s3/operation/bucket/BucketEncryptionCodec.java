@@ -5,8 +5,8 @@ import io.coffer.common.metadata.BucketEncryption;
 import io.coffer.common.metadata.BucketSetting;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.object.BucketChanges;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.ObjectEncryption;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.xml.EncryptionConfiguration;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record BucketEncryptionCodec(ObjectEncryption encryption, BucketChanges changes)
         implements SettingCodec<BucketEncryption> {
     @Override
-    public BucketEncryption parse(ByteBuffer document, S3Request request) throws RequestException {
+    public BucketEncryption parse(ByteBuffer document, Request request) throws RequestException {
         return EncryptionConfiguration.parse(document).encryption();
     }
 
@@ -33,7 +33,7 @@ record BucketEncryptionCodec(ObjectEncryption encryption, BucketChanges changes)
     }
 
     @Override
-    public void check(Bucket bucket, BucketEncryption asked, S3Request request) throws RequestException {
+    public void check(Bucket bucket, BucketEncryption asked, Request request) throws RequestException {
         if (asked.method() != null) {
             encryption.requireOffered();
         }

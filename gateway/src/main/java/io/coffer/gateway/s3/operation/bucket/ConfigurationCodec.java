@@ -3,7 +3,7 @@ package io.coffer.gateway.s3.operation.bucket;
 import io.coffer.common.metadata.Bucket;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.s3.operation.S3Request;
+import io.coffer.gateway.request.Request;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  */
 interface ConfigurationCodec<T> {
     /** What a client asks for. */
-    T parse(ByteBuffer document, S3Request request) throws RequestException;
+    T parse(ByteBuffer document, Request request) throws RequestException;
 
     /** What holds for a bucket; null where there is nothing to tell. */
     @Nullable
     T find(Bucket bucket) throws RequestException;
 
     /** Lets it hold for a bucket, in the place of what was there before. */
-    void put(Bucket bucket, T asked, S3Request request) throws RequestException;
+    void put(Bucket bucket, T asked, Request request) throws RequestException;
 
     ByteBuffer toXml(T found);
 

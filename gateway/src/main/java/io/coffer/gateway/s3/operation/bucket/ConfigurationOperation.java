@@ -2,10 +2,10 @@ package io.coffer.gateway.s3.operation.bucket;
 
 import io.coffer.common.metadata.Bucket;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.io.IOException;
 
@@ -14,11 +14,11 @@ record ConfigurationOperation(OperationSpec spec, Buckets buckets, Work work) im
     /** What it does with the bucket that a request names. */
     @FunctionalInterface
     interface Work {
-        S3Response of(Bucket bucket, S3Request request) throws RequestException, IOException;
+        S3Response of(Bucket bucket, Request request) throws RequestException, IOException;
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException, IOException {
+    public S3Response handle(Request request) throws RequestException, IOException {
         return work.of(buckets.of(request), request);
     }
 }

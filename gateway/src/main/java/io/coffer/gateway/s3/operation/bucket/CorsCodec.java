@@ -5,7 +5,7 @@ import io.coffer.common.metadata.DocumentKind;
 import io.coffer.gateway.client.BucketDocuments;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.object.BucketChanges;
-import io.coffer.gateway.s3.operation.S3Request;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.xml.CorsConfiguration;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** From which web sites browsers may use a bucket. */
 record CorsCodec(BucketDocuments documents, BucketChanges changes) implements RemovableCodec<CorsConfiguration> {
     @Override
-    public CorsConfiguration parse(ByteBuffer document, S3Request request) throws RequestException {
+    public CorsConfiguration parse(ByteBuffer document, Request request) throws RequestException {
         return CorsConfiguration.parse(document);
     }
 
@@ -23,7 +23,7 @@ record CorsCodec(BucketDocuments documents, BucketChanges changes) implements Re
     }
 
     @Override
-    public void put(Bucket bucket, CorsConfiguration asked, S3Request request) throws RequestException {
+    public void put(Bucket bucket, CorsConfiguration asked, Request request) throws RequestException {
         changes.put(bucket, DocumentKind.CORS, asked.toStoredXml());
     }
 

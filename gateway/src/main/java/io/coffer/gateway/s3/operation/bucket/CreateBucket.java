@@ -16,6 +16,7 @@ import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.BucketChanges;
 import io.coffer.gateway.object.BucketLifecycle;
 import io.coffer.gateway.request.Identity;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.AccessLists;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.Documents;
@@ -24,7 +25,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.AccessControlPolicy;
 import io.coffer.gateway.xml.CreateBucketConfiguration;
@@ -80,7 +80,7 @@ public final class CreateBucket implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException, IOException {
+    public S3Response handle(Request request) throws RequestException, IOException {
         if (!(request.identity() instanceof Identity.Signed owner)) {
             throw new RequestException(RequestError.ACCESS_DENIED);
         }
@@ -115,7 +115,7 @@ public final class CreateBucket implements Operation {
     }
 
     /** Whether the bucket that is there is as the request would have it; then only its access control list changes. */
-    private boolean recreate(S3Request request, Identity.Signed owner, @Nullable AccessControlPolicy list)
+    private boolean recreate(Request request, Identity.Signed owner, @Nullable AccessControlPolicy list)
             throws RequestException {
         Bucket bucket = existing.of(request);
         BucketSettings settings = bucket.settings();
@@ -155,7 +155,7 @@ public final class CreateBucket implements Operation {
         return constraint;
     }
 
-    private ObjectOwnership ownership(S3Request request, Identity.Signed owner) throws RequestException {
+    private ObjectOwnership ownership(Request request, Identity.Signed owner) throws RequestException {
         String asked = request.headers().first(OWNERSHIP);
         if (asked == null) {
             return lists.mode() == AclMode.DISABLED

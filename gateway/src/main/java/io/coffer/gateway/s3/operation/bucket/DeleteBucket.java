@@ -4,12 +4,12 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.BucketLifecycle;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.util.Set;
 
@@ -34,7 +34,7 @@ public final class DeleteBucket implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         try {
             lifecycle.delete(buckets.of(request));
         } catch (RequestException e) {

@@ -4,12 +4,12 @@ import io.coffer.common.metadata.DocumentKind;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.BucketChanges;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.util.Set;
 
@@ -37,7 +37,7 @@ public final class DeleteBucketPolicy implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         changes.remove(Policies.ownersBucket(buckets, request), DocumentKind.POLICY);
         return S3Response.empty(NO_CONTENT, Headers.EMPTY);
     }

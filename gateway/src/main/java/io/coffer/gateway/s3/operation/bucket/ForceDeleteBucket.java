@@ -5,12 +5,12 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.BucketLifecycle;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.util.Set;
 
@@ -44,7 +44,7 @@ public final class ForceDeleteBucket implements Operation {
 
     /** Nothing but {@code true} deletes what is in a bucket. */
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         String value = request.query().first(PARAMETER);
         if (!"true".equals(value)) {
             throw new RequestException(RequestError.INVALID_ARGUMENT, "force_delete must be true")

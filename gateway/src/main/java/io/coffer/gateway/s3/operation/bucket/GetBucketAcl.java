@@ -2,13 +2,13 @@ package io.coffer.gateway.s3.operation.bucket;
 
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.AccessLists;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.util.Set;
 
@@ -31,7 +31,7 @@ public final class GetBucketAcl implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         return S3Response.xml(
                 200, Headers.EMPTY, lists.of(buckets.of(request), request).toXml());
     }

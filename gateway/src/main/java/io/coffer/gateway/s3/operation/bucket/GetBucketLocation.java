@@ -3,12 +3,12 @@ package io.coffer.gateway.s3.operation.bucket;
 import io.coffer.common.metadata.Bucket;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.XmlWriter;
 import java.util.Set;
@@ -33,7 +33,7 @@ public final class GetBucketLocation implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         Bucket bucket = buckets.of(request);
         String constraint = bucket.region().equals("us-east-1") ? "" : bucket.region();
         return S3Response.xml(

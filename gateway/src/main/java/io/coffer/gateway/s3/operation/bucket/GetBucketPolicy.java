@@ -5,12 +5,12 @@ import io.coffer.gateway.access.policy.BucketPolicy;
 import io.coffer.gateway.client.BucketDocuments;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.util.Set;
 
@@ -36,7 +36,7 @@ public final class GetBucketPolicy implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         Bucket bucket = Policies.ownersBucket(buckets, request);
         BucketPolicy policy = Policies.required(bucket, documents);
         return S3Response.xml(200, Headers.of("Content-Type", "application/json"), policy.toBytes());

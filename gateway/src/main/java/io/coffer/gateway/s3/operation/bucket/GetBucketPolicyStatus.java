@@ -3,12 +3,12 @@ package io.coffer.gateway.s3.operation.bucket;
 import io.coffer.gateway.client.BucketDocuments;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.XmlWriter;
 import java.util.Set;
@@ -35,7 +35,7 @@ public final class GetBucketPolicyStatus implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         boolean isPublic = Policies.required(buckets.of(request), documents).isPublic();
         return S3Response.xml(
                 200,

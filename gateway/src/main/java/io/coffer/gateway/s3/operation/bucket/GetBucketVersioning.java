@@ -4,12 +4,12 @@ import io.coffer.common.metadata.Bucket;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.BucketChanges;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.VersioningConfiguration;
 import java.util.Set;
@@ -36,7 +36,7 @@ public final class GetBucketVersioning implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         Bucket bucket = buckets.of(request);
         changes.settle(bucket);
         return S3Response.xml(200, Headers.EMPTY, new VersioningConfiguration(bucket.versioning()).toXml());

@@ -8,8 +8,8 @@ import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.TransitionMinimum;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.BucketChanges;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.LifecycleDocument;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.xml.LifecycleConfiguration;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 record LifecycleRulesCodec(BucketDocuments documents, BucketChanges changes, Supplier<RandomGenerator> random)
         implements RemovableCodec<LifecycleRules> {
     @Override
-    public LifecycleRules parse(ByteBuffer document, S3Request request) throws RequestException {
+    public LifecycleRules parse(ByteBuffer document, Request request) throws RequestException {
         boolean varies = TransitionMinimum.varies(request.headers());
         return new LifecycleRules(
                 LifecycleConfiguration.parse(document, random.get()).rules(), varies);
@@ -36,7 +36,7 @@ record LifecycleRulesCodec(BucketDocuments documents, BucketChanges changes, Sup
     }
 
     @Override
-    public void put(Bucket bucket, LifecycleRules asked, S3Request request) throws RequestException {
+    public void put(Bucket bucket, LifecycleRules asked, Request request) throws RequestException {
         changes.put(bucket, DocumentKind.LIFECYCLE, LifecycleDocument.write(asked));
     }
 

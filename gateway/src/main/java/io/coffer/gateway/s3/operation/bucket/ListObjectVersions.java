@@ -9,6 +9,7 @@ import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.BucketLister;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ListParameters;
 import io.coffer.gateway.s3.operation.Operation;
@@ -16,7 +17,6 @@ import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Owners;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.ListVersionsResult;
 import java.util.Set;
@@ -48,7 +48,7 @@ public final class ListObjectVersions implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         ObjectListing listing = ObjectListing.of(request);
         String keyMarker = ListParameters.text(request, "key-marker");
         String versionMarker = ListParameters.text(request, VERSION_MARKER);

@@ -6,6 +6,7 @@ import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.BucketLister;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ListParameters;
 import io.coffer.gateway.s3.operation.Operation;
@@ -13,7 +14,6 @@ import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Owners;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.ListObjectsResult;
 import java.util.Set;
@@ -39,7 +39,7 @@ public final class ListObjects implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         String type = request.query().first("list-type");
         if (type != null) {
             throw ListParameters.invalid("list-type", type, "Invalid List Type specified in Request");

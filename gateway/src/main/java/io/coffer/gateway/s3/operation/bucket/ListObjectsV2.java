@@ -7,6 +7,7 @@ import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.BucketLister;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ContinuationToken;
 import io.coffer.gateway.s3.operation.Operation;
@@ -14,7 +15,6 @@ import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Owners;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.ListObjectsResult;
 import java.util.Set;
@@ -45,7 +45,7 @@ public final class ListObjectsV2 implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         ObjectListing listing = ObjectListing.of(request);
         String token = request.query().first("continuation-token");
         String startAfter = request.query().first("start-after");
@@ -77,7 +77,7 @@ public final class ListObjectsV2 implements Operation {
     }
 
     private @Nullable Function<AccountId, String> owners(
-            S3Request request, Bucket bucket, BucketLister.Page<ObjectVersion> page) throws RequestException {
+            Request request, Bucket bucket, BucketLister.Page<ObjectVersion> page) throws RequestException {
         if (!"true".equalsIgnoreCase(request.query().first("fetch-owner"))) {
             return null;
         }

@@ -7,8 +7,8 @@ import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.VersionSelector;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.object.BucketLister;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.ListParameters;
-import io.coffer.gateway.s3.operation.S3Request;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** What the three listings of objects ask in the same words. */
 record ObjectListing(String prefix, @Nullable String delimiter, boolean urlEncoded, int limit) {
 
-    static ObjectListing of(S3Request request) throws RequestException {
+    static ObjectListing of(Request request) throws RequestException {
         return new ObjectListing(
                 ListParameters.text(request, "prefix"),
                 ListParameters.delimiter(request),

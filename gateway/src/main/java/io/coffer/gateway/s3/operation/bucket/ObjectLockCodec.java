@@ -6,7 +6,7 @@ import io.coffer.common.metadata.ObjectLock;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.object.BucketChanges;
-import io.coffer.gateway.s3.operation.S3Request;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.xml.ObjectLockConfiguration;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Whether versions of a bucket can be locked, which is for good, and for how long new ones are. It holds when it is told. */
 record ObjectLockCodec(BucketChanges changes) implements ConfigurationCodec<ObjectLock> {
     @Override
-    public ObjectLock parse(ByteBuffer document, S3Request request) throws RequestException {
+    public ObjectLock parse(ByteBuffer document, Request request) throws RequestException {
         return ObjectLockConfiguration.parse(document).lock();
     }
 
@@ -26,7 +26,7 @@ record ObjectLockCodec(BucketChanges changes) implements ConfigurationCodec<Obje
     }
 
     @Override
-    public void put(Bucket bucket, ObjectLock asked, S3Request request) throws RequestException {
+    public void put(Bucket bucket, ObjectLock asked, Request request) throws RequestException {
         try {
             changes.set(bucket, new BucketSetting.Locks(asked));
         } catch (RequestException e) {

@@ -8,8 +8,8 @@ import io.coffer.gateway.access.acl.AclRules;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.object.BucketChanges;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.AccessLists;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.xml.AccessControlPolicy;
 import io.coffer.gateway.xml.OwnershipControls;
 import java.nio.ByteBuffer;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 record OwnershipCodec(AccessLists lists, BucketChanges changes) implements SettingCodec<ObjectOwnership> {
     @Override
-    public ObjectOwnership parse(ByteBuffer document, S3Request request) throws RequestException {
+    public ObjectOwnership parse(ByteBuffer document, Request request) throws RequestException {
         return OwnershipControls.parse(document).ownership();
     }
 
@@ -36,7 +36,7 @@ record OwnershipCodec(AccessLists lists, BucketChanges changes) implements Setti
     }
 
     @Override
-    public void check(Bucket bucket, ObjectOwnership asked, S3Request request) throws RequestException {
+    public void check(Bucket bucket, ObjectOwnership asked, Request request) throws RequestException {
         if (asked == ObjectOwnership.BUCKET_OWNER_ENFORCED) {
             AccessControlPolicy list = lists.of(bucket, request);
             if (!AclRules.isOwnersOnly(list.acl(), list.owner(), list.owner())) {

@@ -7,15 +7,15 @@ import io.coffer.gateway.client.BucketDocuments;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.request.Identity;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
-import io.coffer.gateway.s3.operation.S3Request;
 
 /** What the operations on policies have in common. */
 final class Policies {
     private Policies() {}
 
     /** The bucket of a request whose sender owns it: others are refused even where the policy itself allows them. */
-    static Bucket ownersBucket(Buckets buckets, S3Request request) throws RequestException {
+    static Bucket ownersBucket(Buckets buckets, Request request) throws RequestException {
         Bucket bucket = buckets.of(request);
         boolean owner = request.identity() instanceof Identity.Signed signed
                 && signed.accountId().equals(bucket.owner());

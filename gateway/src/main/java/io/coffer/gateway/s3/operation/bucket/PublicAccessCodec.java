@@ -5,7 +5,7 @@ import io.coffer.common.metadata.BucketSetting;
 import io.coffer.common.metadata.PublicAccessBlock;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.object.BucketChanges;
-import io.coffer.gateway.s3.operation.S3Request;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.xml.PublicAccessBlockConfiguration;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** What is forbidden for a bucket of grants to the public, or of what comes of them; not what its account forbids. */
 record PublicAccessCodec(BucketChanges changes) implements SettingCodec<PublicAccessBlock> {
     @Override
-    public PublicAccessBlock parse(ByteBuffer document, S3Request request) throws RequestException {
+    public PublicAccessBlock parse(ByteBuffer document, Request request) throws RequestException {
         return PublicAccessBlockConfiguration.parse(document).block();
     }
 

@@ -5,6 +5,7 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.BucketChanges;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.Documents;
 import io.coffer.gateway.s3.operation.Limits;
@@ -12,7 +13,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.VersioningConfiguration;
 import java.io.IOException;
@@ -40,7 +40,7 @@ public final class PutBucketVersioning implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException, IOException {
+    public S3Response handle(Request request) throws RequestException, IOException {
         VersioningConfiguration asked = VersioningConfiguration.parse(Documents.readRequired(request));
         try {
             changes.set(buckets.of(request), new BucketSetting.Versions(asked.versioning()));

@@ -2,7 +2,7 @@ package io.coffer.gateway.s3.operation.bucket;
 
 import io.coffer.common.metadata.Bucket;
 import io.coffer.gateway.error.RequestException;
-import io.coffer.gateway.s3.operation.S3Request;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.xml.RequestPaymentConfiguration;
 import java.nio.ByteBuffer;
 
@@ -12,7 +12,7 @@ record RequestPaymentCodec() implements ConfigurationCodec<RequestPaymentCodec.O
     record Owner() {}
 
     @Override
-    public Owner parse(ByteBuffer document, S3Request request) throws RequestException {
+    public Owner parse(ByteBuffer document, Request request) throws RequestException {
         RequestPaymentConfiguration.check(document);
         return new Owner();
     }
@@ -23,7 +23,7 @@ record RequestPaymentCodec() implements ConfigurationCodec<RequestPaymentCodec.O
     }
 
     @Override
-    public void put(Bucket bucket, Owner asked, S3Request request) {
+    public void put(Bucket bucket, Owner asked, Request request) {
         // It holds anyway.
     }
 

@@ -4,7 +4,7 @@ import io.coffer.common.metadata.Bucket;
 import io.coffer.common.metadata.BucketSetting;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.object.BucketChanges;
-import io.coffer.gateway.s3.operation.S3Request;
+import io.coffer.gateway.request.Request;
 import org.jspecify.annotations.Nullable;
 
 /** A configuration that is kept as one of a bucket's settings. */
@@ -15,10 +15,10 @@ interface SettingCodec<T> extends RemovableCodec<T> {
     BucketSetting setting(@Nullable T value);
 
     /** Refuses what can't hold for a bucket. */
-    default void check(Bucket bucket, T asked, S3Request request) throws RequestException {}
+    default void check(Bucket bucket, T asked, Request request) throws RequestException {}
 
     @Override
-    default void put(Bucket bucket, T asked, S3Request request) throws RequestException {
+    default void put(Bucket bucket, T asked, Request request) throws RequestException {
         check(bucket, asked, request);
         changes().set(bucket, setting(asked));
     }

@@ -6,7 +6,7 @@ import io.coffer.gateway.client.BucketDocuments;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.TagSet;
 import io.coffer.gateway.object.BucketChanges;
-import io.coffer.gateway.s3.operation.S3Request;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.xml.Tagging;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The tags of a bucket; one without any is as if it never had some. */
 record TaggingCodec(BucketDocuments documents, BucketChanges changes) implements RemovableCodec<Tagging> {
     @Override
-    public Tagging parse(ByteBuffer document, S3Request request) throws RequestException {
+    public Tagging parse(ByteBuffer document, Request request) throws RequestException {
         return Tagging.parse(document, TagSet.Kind.BUCKET);
     }
 
@@ -24,7 +24,7 @@ record TaggingCodec(BucketDocuments documents, BucketChanges changes) implements
     }
 
     @Override
-    public void put(Bucket bucket, Tagging asked, S3Request request) throws RequestException {
+    public void put(Bucket bucket, Tagging asked, Request request) throws RequestException {
         if (asked.tags().tags().isEmpty()) {
             remove(bucket);
         } else {

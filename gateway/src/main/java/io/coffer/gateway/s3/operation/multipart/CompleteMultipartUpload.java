@@ -24,6 +24,7 @@ import io.coffer.gateway.header.UnofferedHeaders;
 import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.header.WriteConditions;
 import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.request.UploadIds;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ChecksumRequest;
@@ -36,7 +37,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.CompleteRequest;
 import io.coffer.gateway.xml.CompleteUploadResult;
@@ -87,7 +87,7 @@ public final class CompleteMultipartUpload implements Operation {
      * @param upload null when it isn't there any more, which it may rightly not be when this is a repetition
      */
     private record Assembly(
-            S3Request request,
+            Request request,
             Bucket bucket,
             UploadId id,
             @Nullable Upload upload,
@@ -97,7 +97,7 @@ public final class CompleteMultipartUpload implements Operation {
             WriteCondition condition) {}
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException, IOException {
+    public S3Response handle(Request request) throws RequestException, IOException {
         Headers headers = request.headers();
         Keys.check(request.key());
         UnofferedHeaders.refuse(headers);
@@ -194,7 +194,7 @@ public final class CompleteMultipartUpload implements Operation {
     }
 
     private S3Response complete(Assembly assembly) throws RequestException {
-        S3Request request = assembly.request();
+        Request request = assembly.request();
         String key = request.key();
         List<BucketCommand.PartName> names = assembly.parts().names(assembly.upload());
         checkUndisturbed(assembly);

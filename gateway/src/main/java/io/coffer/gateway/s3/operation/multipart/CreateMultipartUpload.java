@@ -14,6 +14,7 @@ import io.coffer.gateway.header.UnofferedHeaders;
 import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.Identity;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.AccessLists;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ChecksumRequest;
@@ -24,7 +25,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.InitiateUploadResult;
 import java.util.Set;
@@ -68,7 +68,7 @@ public final class CreateMultipartUpload implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         String key = request.key();
         Headers headers = request.headers();
         Identity.Signed initiator =

@@ -9,6 +9,7 @@ import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.BucketLister;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.request.UploadIds;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ListParameters;
@@ -17,7 +18,6 @@ import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Owners;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.ListUploadsResult;
 import java.util.HashSet;
@@ -50,7 +50,7 @@ public final class ListMultipartUploads implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         String prefix = ListParameters.text(request, "prefix");
         String delimiter = ListParameters.delimiter(request);
         boolean urlEncoded = ListParameters.urlEncoded(request);

@@ -17,6 +17,7 @@ import io.coffer.gateway.object.ObjectWriter;
 import io.coffer.gateway.object.StoredBody;
 import io.coffer.gateway.payload.BodyDigests;
 import io.coffer.gateway.payload.ExpectedDigests;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.request.UploadIds;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ChecksumFields;
@@ -29,7 +30,6 @@ import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.PartNumbers;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.io.IOException;
 import java.util.Set;
@@ -62,7 +62,7 @@ public final class UploadPart implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException, IOException {
+    public S3Response handle(Request request) throws RequestException, IOException {
         String key = request.key();
         Keys.check(key);
         UnofferedHeaders.refuse(request.headers());

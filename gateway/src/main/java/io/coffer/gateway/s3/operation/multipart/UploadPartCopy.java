@@ -22,6 +22,7 @@ import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.ObjectCopier;
 import io.coffer.gateway.object.StoredBody;
 import io.coffer.gateway.payload.BodyDigests;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.request.UploadIds;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.CopyEncryption;
@@ -36,7 +37,6 @@ import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.PartNumbers;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.CopyResult;
 import java.io.IOException;
@@ -93,7 +93,7 @@ public final class UploadPartCopy implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException, IOException {
+    public S3Response handle(Request request) throws RequestException, IOException {
         request.requireSigned("Anonymous users cannot copy objects. Please authenticate.");
         Keys.check(request.key());
         UnofferedHeaders.refuse(request.headers());
@@ -134,7 +134,7 @@ public final class UploadPartCopy implements Operation {
         }
     }
 
-    private static Part part(S3Request request, Source source) throws RequestException {
+    private static Part part(Request request, Source source) throws RequestException {
         long size = source.version().size();
         String header = request.headers().first(CopySource.Range.RANGE_HEADER);
         Part part;
@@ -173,7 +173,7 @@ public final class UploadPartCopy implements Operation {
         return fits ? there : null;
     }
 
-    private S3Response copy(S3Request request, Bucket bucket, Upload upload, int number, Source first)
+    private S3Response copy(Request request, Bucket bucket, Upload upload, int number, Source first)
             throws RequestException, IOException {
         Source source = first;
         for (int attempt = 1; ; attempt++) {

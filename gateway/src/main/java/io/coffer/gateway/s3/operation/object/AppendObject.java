@@ -5,6 +5,7 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.ObjectWriter;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.AccessLists;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ExpiryHeaders;
@@ -14,7 +15,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.io.IOException;
 import java.util.Set;
@@ -47,7 +47,7 @@ public final class AppendObject implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException, IOException {
+    public S3Response handle(Request request) throws RequestException, IOException {
         String position = request.query().first(POSITION);
         boolean named = request.headers().contains(Appends.OFFSET);
         if (position != null) {
@@ -60,7 +60,7 @@ public final class AppendObject implements Operation {
     }
 
     /** With the error and the header that Ceph's clients know. */
-    private S3Response appendAt(S3Request request, long position) throws RequestException, IOException {
+    private S3Response appendAt(Request request, long position) throws RequestException, IOException {
         try {
             S3Response appended = appends.append(request, position);
             Headers.Builder headers = new Headers.Builder().addAll(appended.headers());

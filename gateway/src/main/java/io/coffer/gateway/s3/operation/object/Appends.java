@@ -22,6 +22,7 @@ import io.coffer.gateway.object.ObjectWriter;
 import io.coffer.gateway.object.StoredBody;
 import io.coffer.gateway.payload.BodyDigests;
 import io.coffer.gateway.payload.ExpectedDigests;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.AccessLists;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ChecksumFields;
@@ -29,7 +30,6 @@ import io.coffer.gateway.s3.operation.ExpiryHeaders;
 import io.coffer.gateway.s3.operation.LockedBodies;
 import io.coffer.gateway.s3.operation.ObjectEncryption;
 import io.coffer.gateway.s3.operation.ObjectErrors;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -106,7 +106,7 @@ final class Appends {
     }
 
     /** @param offset that the body is to begin at, or {@link #ANYWHERE} */
-    S3Response append(S3Request request, long offset) throws RequestException, IOException {
+    S3Response append(Request request, long offset) throws RequestException, IOException {
         Headers headers = request.headers();
         String key = request.key();
         PlainWrites.check(request);

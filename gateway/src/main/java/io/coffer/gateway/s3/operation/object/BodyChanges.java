@@ -7,11 +7,11 @@ import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.AccessCheck;
-import io.coffer.gateway.request.AccessRequest;
+import io.coffer.gateway.request.AccessQuestion;
 import io.coffer.gateway.request.Permit;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.OperationSpec;
-import io.coffer.gateway.s3.operation.S3Request;
 
 /** Changes of versions that stand in bodies, and which policies may allow or deny for what they are. */
 final class BodyChanges {
@@ -26,10 +26,10 @@ final class BodyChanges {
     }
 
     /** Makes the change if it is allowed; the headers name the version. */
-    Headers make(S3Request request, OperationSpec spec, VersionSelector version, VersionChange change)
+    Headers make(Request request, OperationSpec spec, VersionSelector version, VersionChange change)
             throws RequestException {
-        Permit permit = access.require(new AccessRequest(
-                request.request(),
+        Permit permit = access.require(new AccessQuestion(
+                request,
                 spec.actions(),
                 request.target(),
                 buckets.of(request),

@@ -16,8 +16,9 @@ import io.coffer.gateway.header.UnofferedHeaders;
 import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.AccessCheck;
-import io.coffer.gateway.request.AccessRequest;
+import io.coffer.gateway.request.AccessQuestion;
 import io.coffer.gateway.request.Permit;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.request.Target;
 import io.coffer.gateway.s3.operation.AccessLists;
 import io.coffer.gateway.s3.operation.Buckets;
@@ -30,7 +31,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.ComposeRequest;
 import java.io.IOException;
@@ -80,7 +80,7 @@ public final class ComposeObject implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException, IOException {
+    public S3Response handle(Request request) throws RequestException, IOException {
         Headers headers = request.headers();
         String key = request.key();
         PlainWrites.check(request);
@@ -110,12 +110,12 @@ public final class ComposeObject implements Operation {
         }
     }
 
-    private ComposeSource source(S3Request request, Bucket bucket, ComposeRequest.Component component)
+    private ComposeSource source(Request request, Bucket bucket, ComposeRequest.Component component)
             throws RequestException {
         Keys.check(component.name());
         SameGroup.require(bucket, request.key(), component.name());
-        Permit permit = access.require(new AccessRequest(
-                request.request(),
+        Permit permit = access.require(new AccessQuestion(
+                request,
                 component.versionId() == null ? READ : READ_VERSION,
                 new Target.ObjectTarget(bucket.name(), component.name()),
                 bucket,

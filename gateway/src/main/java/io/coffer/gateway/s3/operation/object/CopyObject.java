@@ -22,6 +22,7 @@ import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.ObjectCopier;
 import io.coffer.gateway.object.StoredBody;
 import io.coffer.gateway.payload.BodyDigests;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.AccessLists;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ChecksumRequest;
@@ -37,7 +38,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.CopyResult;
 import java.io.IOException;
@@ -104,7 +104,7 @@ public final class CopyObject implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException, IOException {
+    public S3Response handle(Request request) throws RequestException, IOException {
         Headers headers = request.headers();
         request.requireSigned("Anonymous users cannot copy objects. Please authenticate.");
         PlainWrites.check(request);
@@ -178,7 +178,7 @@ public final class CopyObject implements Operation {
         }
     }
 
-    private Source open(S3Request request, Bucket bucket, Change change) throws RequestException {
+    private Source open(Request request, Bucket bucket, Change change) throws RequestException {
         return change.replacesTags() ? sources.open(request) : sources.openWithTags(request, bucket);
     }
 
@@ -197,7 +197,7 @@ public final class CopyObject implements Operation {
         };
     }
 
-    private static void checkChangesAnything(S3Request request, Source source, Change change, CopyEncryption encrypted)
+    private static void checkChangesAnything(Request request, Source source, Change change, CopyEncryption encrypted)
             throws RequestException {
         boolean same = source.name().bucket().equals(request.bucket())
                 && source.name().key().equals(request.key())
@@ -218,7 +218,7 @@ public final class CopyObject implements Operation {
         }
     }
 
-    private S3Response copy(S3Request request, Bucket bucket, Source first, Change change)
+    private S3Response copy(Request request, Bucket bucket, Source first, Change change)
             throws RequestException, IOException {
         Source source = first;
         for (int attempt = 1; ; attempt++) {
@@ -233,7 +233,7 @@ public final class CopyObject implements Operation {
         }
     }
 
-    private S3Response commit(S3Request request, Bucket bucket, Source source, Change change)
+    private S3Response commit(Request request, Bucket bucket, Source source, Change change)
             throws RefusedException, RequestException, IOException {
         String key = request.key();
         ObjectVersion version = source.version();

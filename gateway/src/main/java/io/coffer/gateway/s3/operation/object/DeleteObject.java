@@ -11,6 +11,7 @@ import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.Keys;
 import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.DeleteConditions;
 import io.coffer.gateway.s3.operation.ObjectErrors;
@@ -18,7 +19,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.util.Set;
 
@@ -43,7 +43,7 @@ public final class DeleteObject implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         String key = request.key();
         Keys.check(key);
         String versionId = request.query().first(VersionIds.PARAMETER);

@@ -4,12 +4,12 @@ import io.coffer.common.metadata.VersionChange;
 import io.coffer.common.metadata.VersionSelector;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.util.Map;
 import java.util.Set;
@@ -36,7 +36,7 @@ public final class DeleteObjectTagging implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         VersionSelector version = ObjectVersions.version(request);
         return S3Response.empty(NO_CONTENT, versions.change(request, version, new VersionChange.Tags(Map.of())));
     }

@@ -16,7 +16,8 @@ import io.coffer.gateway.header.Keys;
 import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.AccessCheck;
-import io.coffer.gateway.request.AccessRequest;
+import io.coffer.gateway.request.AccessQuestion;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.request.Target;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.DeleteConditions;
@@ -26,7 +27,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.DeleteRequest;
 import io.coffer.gateway.xml.DeleteResult;
@@ -78,7 +78,7 @@ public final class DeleteObjects implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException, IOException {
+    public S3Response handle(Request request) throws RequestException, IOException {
         DeleteRequest asked = DeleteRequest.parse(Documents.readPromised(request));
         Bucket bucket = buckets.of(request);
         DeleteConditions.refuseBypass(request.headers(), bucket);
@@ -91,7 +91,7 @@ public final class DeleteObjects implements Operation {
                 DeleteTarget target = target(item, bypassing);
                 Target.ObjectTarget object = new Target.ObjectTarget(bucket.name(), item.key());
                 Set<String> actions = tells(item) ? DELETE_AND_READ : DELETE;
-                access.require(new AccessRequest(request.request(), actions, object, bucket, item.versionId()));
+                access.require(new AccessQuestion(request, actions, object, bucket, item.versionId()));
                 plan.computeIfAbsent(MetadataService.partitionOf(bucket, item.key()), partition -> new ArrayList<>())
                         .add(new Planned(i, item, target));
             } catch (RequestException e) {

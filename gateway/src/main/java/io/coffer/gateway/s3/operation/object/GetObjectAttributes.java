@@ -17,6 +17,7 @@ import io.coffer.gateway.header.StorageClasses;
 import io.coffer.gateway.header.UnofferedHeaders;
 import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.Limits;
 import io.coffer.gateway.s3.operation.ListParameters;
@@ -26,7 +27,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.ObjectAttributesResult;
 import java.util.EnumSet;
@@ -76,7 +76,7 @@ public final class GetObjectAttributes implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         String key = request.key();
         Headers headers = request.headers();
         Keys.check(key);

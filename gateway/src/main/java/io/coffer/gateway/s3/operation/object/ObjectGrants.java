@@ -10,8 +10,8 @@ import io.coffer.common.metadata.VersionChange;
 import io.coffer.common.metadata.VersionSelector;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.ObjectErrors;
-import io.coffer.gateway.s3.operation.S3Request;
 
 /** The grants of versions, which change without making another version. Thread-safe. */
 final class ObjectGrants {
@@ -22,7 +22,7 @@ final class ObjectGrants {
     }
 
     /** The version that was decided about. */
-    ObjectVersion find(Bucket bucket, S3Request request, VersionSelector asked) throws RequestException {
+    ObjectVersion find(Bucket bucket, Request request, VersionSelector asked) throws RequestException {
         try {
             ObjectVersion found = metadata.ask(
                             bucket,
@@ -40,7 +40,7 @@ final class ObjectGrants {
         }
     }
 
-    void set(Bucket bucket, S3Request request, VersionSelector version, AccessControlList acl) throws RequestException {
+    void set(Bucket bucket, Request request, VersionSelector version, AccessControlList acl) throws RequestException {
         try {
             metadata.tell(
                     bucket,

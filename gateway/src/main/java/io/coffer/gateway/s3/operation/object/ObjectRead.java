@@ -28,15 +28,15 @@ import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.payload.DataKeys;
 import io.coffer.gateway.request.AccessCheck;
-import io.coffer.gateway.request.AccessRequest;
+import io.coffer.gateway.request.AccessQuestion;
 import io.coffer.gateway.request.Identity;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ChecksumFields;
 import io.coffer.gateway.s3.operation.ExpiryHeaders;
 import io.coffer.gateway.s3.operation.ObjectEncryption;
 import io.coffer.gateway.s3.operation.ObjectErrors;
 import io.coffer.gateway.s3.operation.PartNumbers;
-import io.coffer.gateway.s3.operation.S3Request;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -95,7 +95,7 @@ final class ObjectRead {
     }
 
     /** @param withBytes whether the answer's runs are wanted; a HEAD of the whole does without */
-    Found find(S3Request request, boolean withBytes) throws RequestException {
+    Found find(Request request, boolean withBytes) throws RequestException {
         Headers headers = request.headers();
         String key = request.key();
         Keys.check(key);
@@ -168,7 +168,7 @@ final class ObjectRead {
     }
 
     /** What the client may know: of tags, retention and holds only who may ask for them is told with a read. */
-    private ObjectAttributes shown(S3Request request, Bucket bucket, ObjectAttributes all) throws RequestException {
+    private ObjectAttributes shown(Request request, Bucket bucket, ObjectAttributes all) throws RequestException {
         VersionLock lock = all.lock();
         if (all.tags().isEmpty() && lock.equals(VersionLock.NONE)) {
             return all;
@@ -180,9 +180,9 @@ final class ObjectRead {
         return all.withTags(tags).withLock(told);
     }
 
-    private boolean may(S3Request request, Bucket bucket, Set<String> actions) throws RequestException {
+    private boolean may(Request request, Bucket bucket, Set<String> actions) throws RequestException {
         String versionId = request.query().first(VersionIds.PARAMETER);
-        return access.ask(new AccessRequest(request.request(), actions, request.target(), bucket, versionId)) != null;
+        return access.ask(new AccessQuestion(request, actions, request.target(), bucket, versionId)) != null;
     }
 
     private Reply.ObjectReply ask(Bucket bucket, String key, VersionSelector version, Window window)

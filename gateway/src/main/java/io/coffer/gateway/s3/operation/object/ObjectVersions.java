@@ -16,9 +16,9 @@ import io.coffer.gateway.header.Keys;
 import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.Permit;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ObjectErrors;
-import io.coffer.gateway.s3.operation.S3Request;
 
 /** What is kept beside the bytes of a version, and changes without another version: its tags and its lock. */
 final class ObjectVersions {
@@ -31,13 +31,13 @@ final class ObjectVersions {
     }
 
     /** Which version a request is about; what can't be a version is refused before anything else is looked at. */
-    static VersionSelector version(S3Request request) throws RequestException {
+    static VersionSelector version(Request request) throws RequestException {
         Keys.check(request.key());
         return VersionIds.of(request.query().first(VersionIds.PARAMETER));
     }
 
     /** Changes a version; the headers name it. */
-    Headers change(S3Request request, VersionSelector version, VersionChange change) throws RequestException {
+    Headers change(Request request, VersionSelector version, VersionChange change) throws RequestException {
         Bucket bucket = buckets.of(request);
         if (request.permit() instanceof Permit.Nothing) {
             find(bucket, request, version);
@@ -61,7 +61,7 @@ final class ObjectVersions {
     }
 
     /** The version, and the headers that name it. */
-    Found get(S3Request request, VersionSelector version) throws RequestException {
+    Found get(Request request, VersionSelector version) throws RequestException {
         Bucket bucket = buckets.of(request);
         ObjectVersion found = find(bucket, request, version);
         Headers.Builder response = new Headers.Builder();
@@ -78,7 +78,7 @@ final class ObjectVersions {
         }
     }
 
-    private ObjectVersion find(Bucket bucket, S3Request request, VersionSelector version) throws RequestException {
+    private ObjectVersion find(Bucket bucket, Request request, VersionSelector version) throws RequestException {
         try {
             ObjectVersion found = metadata.ask(
                             bucket,

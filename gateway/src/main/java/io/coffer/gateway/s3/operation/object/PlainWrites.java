@@ -4,14 +4,14 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.Keys;
 import io.coffer.gateway.header.VersionIds;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Limits;
-import io.coffer.gateway.s3.operation.S3Request;
 
 /** What a write must not be: a key or body that is too long, a key that leads out of the bucket, or half of an UploadPart. */
 final class PlainWrites {
     private PlainWrites() {}
 
-    static void check(S3Request request) throws RequestException {
+    static void check(Request request) throws RequestException {
         Keys.checkNew(request.key());
         VersionIds.refuse(request.query().first(VersionIds.PARAMETER));
         for (String parameter : new String[] {"uploadId", "partNumber"}) {

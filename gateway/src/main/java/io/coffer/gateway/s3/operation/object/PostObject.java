@@ -4,11 +4,11 @@ import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.form.FormFields;
 import io.coffer.gateway.header.Keys;
 import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.PostResponse;
 import java.io.IOException;
@@ -42,7 +42,7 @@ public final class PostObject implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException, IOException {
+    public S3Response handle(Request request) throws RequestException, IOException {
         Headers stored = write.handle(request).headers();
         String etag = String.valueOf(stored.first("ETag"));
         String redirect = redirect(request.headers());

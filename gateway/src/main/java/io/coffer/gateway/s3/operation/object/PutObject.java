@@ -17,6 +17,7 @@ import io.coffer.gateway.object.ObjectWriter;
 import io.coffer.gateway.object.StoredBody;
 import io.coffer.gateway.payload.BodyDigests;
 import io.coffer.gateway.payload.ExpectedDigests;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.AccessLists;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ChecksumFields;
@@ -28,7 +29,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.io.IOException;
 import java.util.Set;
@@ -73,7 +73,7 @@ public final class PutObject implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException, IOException {
+    public S3Response handle(Request request) throws RequestException, IOException {
         Headers headers = request.headers();
         if (headers.contains(Appends.OFFSET)) {
             return appends.append(request, Appends.offset(headers));

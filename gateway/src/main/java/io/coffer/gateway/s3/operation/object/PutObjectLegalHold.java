@@ -4,6 +4,7 @@ import io.coffer.common.metadata.VersionSelector;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.request.AccessCheck;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.Documents;
 import io.coffer.gateway.s3.operation.Limits;
@@ -11,7 +12,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.RetentionXml;
 import java.io.IOException;
@@ -39,7 +39,7 @@ public final class PutObjectLegalHold implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException, IOException {
+    public S3Response handle(Request request) throws RequestException, IOException {
         VersionSelector version = ObjectVersions.version(request);
         return S3Response.empty(
                 200, changes.make(request, SPEC, version, RetentionXml.parseHold(Documents.readPromised(request))));

@@ -4,6 +4,7 @@ import io.coffer.common.metadata.VersionSelector;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.request.AccessCheck;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.DeleteConditions;
 import io.coffer.gateway.s3.operation.Documents;
@@ -12,7 +13,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.RetentionXml;
 import java.io.IOException;
@@ -40,7 +40,7 @@ public final class PutObjectRetention implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException, IOException {
+    public S3Response handle(Request request) throws RequestException, IOException {
         VersionSelector version = ObjectVersions.version(request);
         boolean bypassing = DeleteConditions.bypasses(request.headers());
         return S3Response.empty(

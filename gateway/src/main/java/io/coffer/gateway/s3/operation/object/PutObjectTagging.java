@@ -6,6 +6,7 @@ import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.TagSet;
 import io.coffer.gateway.request.AccessCheck;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.Documents;
 import io.coffer.gateway.s3.operation.Limits;
@@ -13,7 +14,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.Tagging;
 import java.io.IOException;
@@ -41,7 +41,7 @@ public final class PutObjectTagging implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException, IOException {
+    public S3Response handle(Request request) throws RequestException, IOException {
         VersionSelector version = ObjectVersions.version(request);
         Tagging tagging = Tagging.parse(Documents.readRequired(request), TagSet.Kind.OBJECT);
         return S3Response.empty(

@@ -20,9 +20,10 @@ import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.header.WriteConditions;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.AccessCheck;
-import io.coffer.gateway.request.AccessRequest;
+import io.coffer.gateway.request.AccessQuestion;
 import io.coffer.gateway.request.Identity;
 import io.coffer.gateway.request.Permit;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.request.Target;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ObjectErrors;
@@ -30,7 +31,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -69,7 +69,7 @@ public final class RenameObject implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         Headers headers = request.headers();
         String key = request.key();
         PlainWrites.check(request);
@@ -85,7 +85,7 @@ public final class RenameObject implements Operation {
         Bucket bucket = buckets.of(request);
         SameGroup.require(bucket, key, source);
         Target from = new Target.ObjectTarget(bucket.name(), source);
-        Permit permit = access.require(new AccessRequest(request.request(), MOVE, from, bucket, null));
+        Permit permit = access.require(new AccessQuestion(request, MOVE, from, bucket, null));
         if (permit instanceof Permit.Nothing) {
             // What comes in between was not decided about.
             throw new RequestException(RequestError.NO_SUCH_KEY).with("Key", source);
@@ -120,7 +120,7 @@ public final class RenameObject implements Operation {
     }
 
     private static @Nullable ClientToken token(
-            S3Request request, Bucket bucket, String source, ObjectCondition sourceCondition, ObjectCondition condition)
+            Request request, Bucket bucket, String source, ObjectCondition sourceCondition, ObjectCondition condition)
             throws RequestException {
         String token = request.headers().first(TOKEN);
         if (token == null) {

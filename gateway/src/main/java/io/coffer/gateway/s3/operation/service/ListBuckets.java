@@ -11,6 +11,7 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.Identity;
+import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.ContinuationToken;
 import io.coffer.gateway.s3.operation.Limits;
 import io.coffer.gateway.s3.operation.ListParameters;
@@ -18,7 +19,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.xml.ListBucketsResult;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class ListBuckets implements Operation {
     }
 
     @Override
-    public S3Response handle(S3Request request) throws RequestException {
+    public S3Response handle(Request request) throws RequestException {
         Account account = switch (request.identity()) {
             case Identity.Signed signed -> signed.account();
             case Identity.Anonymous() -> throw new RequestException(RequestError.ACCESS_DENIED);

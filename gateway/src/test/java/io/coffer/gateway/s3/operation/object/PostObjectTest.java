@@ -2,7 +2,9 @@ package io.coffer.gateway.s3.operation.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.gateway.auth.AuthFixture;
 import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.http.Peer;
 import io.coffer.gateway.payload.ObjectBody;
 import io.coffer.gateway.request.Identity;
 import io.coffer.gateway.request.Permit;
@@ -12,7 +14,6 @@ import io.coffer.gateway.request.Target;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.Route;
-import io.coffer.gateway.s3.operation.S3Request;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -49,30 +50,28 @@ class PostObjectTest {
         }
 
         @Override
-        public S3Response handle(S3Request request) {
+        public S3Response handle(Request request) {
             return S3Response.empty(200, Headers.of("ETag", "\"e\"", "x-amz-version-id", "v"));
         }
     };
 
     private static S3Response post(String host, Headers form) throws Exception {
         return new PostObject(WRITE)
-                .handle(new S3Request(
-                        new Request(
-                                "id",
+                .handle(AuthFixture.sentBy(
+                                Identity.ANONYMOUS,
+                                0,
+                                new Peer(
+                                        InetSocketAddress.createUnresolved("client", 1),
+                                        host.startsWith("https:") ? "1.3" : null),
                                 "POST",
                                 new Target.ObjectTarget("photos", "a/b c"),
                                 QueryParameters.EMPTY,
                                 new Headers.Builder()
                                         .addAll(form)
                                         .add("Host", host.substring(host.indexOf("//") + 2))
-                                        .build(),
-                                Identity.ANONYMOUS,
-                                InetSocketAddress.createUnresolved("client", 1),
-                                host.startsWith("https:") ? "1.3" : null,
-                                0),
-                        NOTHING,
-                        null,
-                        Permit.ANY));
+                                        .build())
+                        .withBody(NOTHING)
+                        .authorized(null, Permit.ANY));
     }
 
     @ParameterizedTest

@@ -15,19 +15,19 @@ import org.jspecify.annotations.Nullable;
  * @param versionId the version that is acted on, as the client wrote it; null for the current one
  * @param change what the request's body wants changed; null when it wants nothing
  */
-public record AccessRequest(
+public record AccessQuestion(
         Request request,
         Set<String> actions,
         Target resource,
         @Nullable Bucket bucket,
         @Nullable String versionId,
         @Nullable VersionChange change) {
-    public AccessRequest {
+    public AccessQuestion {
         actions = Set.copyOf(actions);
     }
 
     /** Of a request whose body says nothing of what it acts on. */
-    public AccessRequest(
+    public AccessQuestion(
             Request request,
             Set<String> actions,
             Target resource,
@@ -46,7 +46,7 @@ public record AccessRequest(
     }
 
     /** The same request, asked about other actions on something else in the bucket. */
-    public AccessRequest withActions(Set<String> others, Target other) {
-        return new AccessRequest(request, others, other, bucket, null);
+    public AccessQuestion withActions(Set<String> others, Target other) {
+        return new AccessQuestion(request, others, other, bucket, null);
     }
 }

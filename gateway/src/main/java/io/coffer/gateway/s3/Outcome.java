@@ -4,41 +4,31 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.Identity;
+import io.coffer.gateway.request.Request;
 import org.jspecify.annotations.Nullable;
 
-/** What becomes known of a request on its way through the pipeline. Used by the request's own thread. */
-final class Call {
+/**
+ * What came of a request, collected for its answer, the logs and the metrics. It exists even when the request cannot be decoded. Nothing is
+ * decided from it. Used by the request's own thread.
+ */
+final class Outcome {
     /** The operation's name while none was found. */
     static final String NO_OPERATION = "None";
 
     private final RequestIds.Ids ids;
-    private final Admission.Place place;
-    private String resource = "/";
-    private @Nullable String bucket;
+    private @Nullable Request request;
     private String operation = NO_OPERATION;
     private Identity identity = Identity.ANONYMOUS;
     private @Nullable RequestError error;
     private String why = "";
     private Headers answerHeaders = Headers.EMPTY;
-    private DocumentMemory.@Nullable Share memory;
 
-    Call(RequestIds.Ids ids, Admission.Place place) {
+    Outcome(RequestIds.Ids ids) {
         this.ids = ids;
-        this.place = place;
     }
 
-    RequestIds.Ids ids() {
-        return ids;
-    }
-
-    Admission.Place place() {
-        return place;
-    }
-
-    /** @param named null if none is */
-    void parsed(String path, @Nullable String named) {
-        this.resource = path;
-        this.bucket = named;
+    void parsed(Request decoded) {
+        this.request = decoded;
     }
 
     void authenticated(Identity who) {
@@ -54,23 +44,13 @@ final class Call {
         this.why = refusal.why().isEmpty() ? String.valueOf(refusal.getMessage()) : refusal.why();
     }
 
-    /** @param headers that every answer to the request has, whatever comes of it */
+    /** Sets the headers that every answer to the request has, whether it succeeds or not. */
     void answeredWith(Headers headers) {
         this.answerHeaders = headers;
     }
 
-    /** Takes over the memory of the request's document, in the place of any before. */
-    void holds(DocumentMemory.Share share) {
-        release();
-        memory = share;
-    }
-
-    /** Gives back what was held for the request, which is answered. */
-    void release() {
-        if (memory != null) {
-            memory.close();
-            memory = null;
-        }
+    RequestIds.Ids ids() {
+        return ids;
     }
 
     Headers answerHeaders() {
@@ -78,12 +58,12 @@ final class Call {
     }
 
     String resource() {
-        return resource;
+        return request == null ? "/" : request.resource();
     }
 
     @Nullable
     String bucket() {
-        return bucket;
+        return request == null ? null : request.target().bucketName();
     }
 
     String operation() {
@@ -99,7 +79,7 @@ final class Call {
         return error;
     }
 
-    /** Why it was refused, for the operator; empty when it wasn't. */
+    /** Why the request was refused, for the operator; empty when it wasn't. */
     String why() {
         return why;
     }

@@ -1,4 +1,4 @@
-package io.coffer.gateway.s3;
+package io.coffer.gateway.request;
 
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
