@@ -131,6 +131,12 @@
       </dependency>
       <dependency>
         <groupId>io.coffer</groupId>
+        <artifactId>coffer-metaserver</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
         <artifactId>coffer-dataserver</artifactId>
         <version>${project.version}</version>
       </dependency>

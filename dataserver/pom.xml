@@ -33,6 +33,18 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- For tests alone: the metadata in memory, with the metaserver's rules. -->
+    <dependency>
+      <groupId>io.coffer</groupId>
+      <artifactId>coffer-metaserver</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.coffer</groupId>
+      <artifactId>coffer-metaserver</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

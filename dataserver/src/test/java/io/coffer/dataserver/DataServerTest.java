@@ -19,9 +19,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.id.RequestId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.OpenMode;
@@ -30,10 +28,7 @@ import io.coffer.common.io.fault.Attempt.Operation;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
-import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.MetadataClient;
-import io.coffer.common.metadata.Query;
-import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.SystemCommand;
 import io.coffer.common.metadata.SystemCommand.MemberCaughtUp;
 import io.coffer.common.time.ManualTime;
 import io.coffer.dataserver.background.MaintenanceRates;
@@ -43,6 +38,7 @@ import io.coffer.dataserver.disk.DiskRefusedException;
 import io.coffer.dataserver.repair.RepairEngine;
 import io.coffer.dataserver.repair.RepairQueue;
 import io.coffer.dataserver.repair.RepairStep;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -61,6 +57,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Several disks of one node: opened together, one in trouble, repaired from one another. */
@@ -77,6 +74,10 @@ final class DataServerTest {
 
     private final Map<String, FileSystem> disks = new HashMap<>();
     private final ManualTime time = new ManualTime(1_700_000_000_000L);
+
+    @AutoClose
+    private final MemoryMetadata group = new MemoryMetadata(time);
+
     private final List<ChunkAddress> damaged = Collections.synchronizedList(new ArrayList<>());
     private final Random random = new Random(5);
     private DataServer server;
@@ -292,7 +293,7 @@ final class DataServerTest {
         }
         open("/a", "/b");
         RepairQueue queue = new RepairQueue(time);
-        RepairEngine engine = engine(volume, new OneVolume(volume), queue);
+        RepairEngine engine = engine(volume, queue);
         int repaired = 0;
         for (long number = 1; number < 6; number++) {
             ChunkAddress chunk = address(volume, number, 0);
@@ -311,13 +312,14 @@ final class DataServerTest {
         assertThat(damaged).hasSizeGreaterThanOrEqualTo(repaired);
     }
 
-    private RepairEngine engine(Volume volume, OneVolume group, RepairQueue queue) {
+    private RepairEngine engine(Volume volume, RepairQueue queue) {
+        group.given().map(map(volume));
         return new RepairEngine(
                 new RepairEngine.Surroundings(
                         NODE,
                         server.chunkStore(),
                         node -> Optional.of(server.chunkStore()),
-                        () -> map(volume),
+                        group::map,
                         new SystemGroup(group, time, random),
                         Runnable::run,
                         Map::of,
@@ -363,41 +365,18 @@ final class DataServerTest {
                             : new Member(OTHER_NODE, members.get(index).disk()).behindSince(2));
         }
         Volume after = new Volume(VOLUME, 4, now.policy(), now.scheme(), now.state(), members);
-        OneVolume group = new OneVolume(after);
-        RepairEngine engine = engine(after, group, new RepairQueue(time));
-        run(engine, () -> !group.told.isEmpty());
+        RepairEngine engine = engine(after, new RepairQueue(time));
+        int marks = 7;
+        group.tell(new SystemCommand.MarkBehind(
+                Collections.nCopies(marks, new SystemCommand.MissedWrite(VOLUME, 4, 1, 2))));
+        run(engine, () -> !group.commands().isEmpty());
         assertThat(engine.done().disagreements()).isZero();
-        assertThat(group.told).singleElement().isInstanceOfSatisfying(MemberCaughtUp.class, told -> {
-            assertThat(told).isEqualTo(new MemberCaughtUp(VOLUME, 1, 4, OneVolume.MARKS, told.sequence()));
+        assertThat(group.commands()).singleElement().isInstanceOfSatisfying(MemberCaughtUp.class, told -> {
+            assertThat(told).isEqualTo(new MemberCaughtUp(VOLUME, 1, 4, marks, told.sequence()));
             assertThat(told.sequence()).as("behind what was copied").isGreaterThanOrEqualTo(29);
         });
         for (long number = 1; number < 30; number++) {
             assertThat(get(address(after, number, 1), bytes(number).length)).isEqualTo(bytes(number));
-        }
-    }
-
-    /** A system group that knows one volume, and writes down what it is told. */
-    private static final class OneVolume implements MetadataClient {
-        static final long MARKS = 7;
-
-        final List<Command<?>> told = new ArrayList<>();
-        private final Volume volume;
-
-        OneVolume(Volume volume) {
-            this.volume = volume;
-        }
-
-        @Override
-        @SuppressWarnings("unchecked") // a command of this test answers Done
-        public <R extends Reply> CompletableFuture<R> submit(GroupId group, RequestId request, Command<R> command) {
-            told.add(command);
-            return CompletableFuture.completedFuture((R) Reply.DONE);
-        }
-
-        @Override
-        @SuppressWarnings("unchecked") // the only query is for the marks
-        public <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
-            return CompletableFuture.completedFuture((R) new Reply.MarksReply(MARKS, volume));
         }
     }
 

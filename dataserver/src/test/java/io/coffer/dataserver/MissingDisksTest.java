@@ -3,33 +3,28 @@ package io.coffer.dataserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.chunk.DiskStatus;
-import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.id.RequestId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.fault.CrashableFileSystem;
-import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.MetadataClient;
-import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.Query;
-import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemCommand.RegisterDisk;
 import io.coffer.common.time.ManualTime;
 import io.coffer.dataserver.background.SystemGroup;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.MemoryMetadata;
+import io.coffer.metaserver.memory.MetadataCall;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -42,15 +37,19 @@ final class MissingDisksTest {
             new HashMap<>(Map.of("/a", new CrashableFileSystem(), "/b", new CrashableFileSystem()));
     private final ManualTime time = new ManualTime(1_700_000_000_000L);
     private final Random random = new Random(5);
-    private final KnownDisks known = new KnownDisks();
+
+    @AutoClose
+    private final MemoryMetadata known = new MemoryMetadata(time);
+
     private DataServer server;
     private DiskId lost;
 
     @BeforeEach
     void unmount() throws Exception {
+        known.given().node(new Node(NODE, "site/rack/node", ""));
         server = open();
         for (DiskStatus disk : server.disks()) {
-            known.put(new Disk(disk.disk(), NODE, disk.path(), disk.state(), 100, 50));
+            known.given().disk(new Disk(disk.disk(), NODE, disk.path(), disk.state(), 100, 50));
         }
         lost = server.disks().get(1).disk();
         server.close();
@@ -90,22 +89,23 @@ final class MissingDisksTest {
         assertThat(mounted.get("/b").list("")).as("nothing is written there").isEmpty();
 
         mounted.put("/b", disk);
-        known.isAway = true;
+        known.intercept(Interceptor.unavailable().when(MetadataCall::isCommand));
         missing.look();
-        known.isAway = false;
+        known.intercept(Interceptor.NONE);
+        known.forgetCalls();
         assertThat(served()).as("the cluster has to know first").doesNotContain(lost);
         missing.look();
         assertThat(served()).hasSize(2).contains(lost);
         assertThat(server.unavailable()).isEmpty();
         assertThat(server.stats().disks()).hasSize(2);
-        assertThat(known.registered).isEqualTo(1);
+        assertThat(known.commands()).singleElement().isInstanceOf(RegisterDisk.class);
     }
 
     @Test
     void aNewDiskTakesItsPlaceOnceAnOperatorCalledItLost() throws Exception {
         mounted.put("/b", new CrashableFileSystem());
         server = open();
-        known.put(new Disk(lost, NODE, "", Disk.State.FAILED, 100, 50));
+        known.given().disk(new Disk(lost, NODE, "", Disk.State.FAILED, 100, 50));
         missing().look();
         assertThat(served()).hasSize(2).doesNotContain(lost);
     }
@@ -120,38 +120,5 @@ final class MissingDisksTest {
         assertThat(server.unavailable())
                 .singleElement()
                 .satisfies(disk -> assertThat(disk.missing()).isFalse());
-    }
-
-    /** A system group that knows disks. */
-    private static final class KnownDisks implements MetadataClient {
-        private final Map<DiskId, Disk> disks = new HashMap<>();
-        private boolean isAway;
-        private int registered;
-
-        void put(Disk disk) {
-            disks.put(disk.id(), disk);
-        }
-
-        ClusterMap map() {
-            return ClusterMap.of(
-                    1, List.of(new Node(NODE, "site/rack/node", "")), List.copyOf(disks.values()), List.of());
-        }
-
-        @Override
-        @SuppressWarnings("unchecked") // a disk's registration answers Done
-        public <R extends Reply> CompletableFuture<R> submit(GroupId group, RequestId request, Command<R> command) {
-            if (isAway) {
-                return CompletableFuture.failedFuture(new MetadataUnavailableException("away", null));
-            }
-            put(((RegisterDisk) command).disk());
-            registered++;
-            return CompletableFuture.completedFuture((R) Reply.DONE);
-        }
-
-        @Override
-        @SuppressWarnings("unchecked") // the only query is for the map
-        public <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
-            return CompletableFuture.completedFuture((R) new Reply.ClusterMapReply(map()));
-        }
     }
 }

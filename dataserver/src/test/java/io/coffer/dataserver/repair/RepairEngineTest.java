@@ -8,7 +8,6 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkStores;
-import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
@@ -16,28 +15,19 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.DiskId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.id.RequestId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
-import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.MetadataClient;
-import io.coffer.common.metadata.Query;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand.MarkBehind;
 import io.coffer.common.metadata.SystemCommand.MemberCaughtUp;
-import io.coffer.common.metadata.SystemCommand.MissedWrite;
-import io.coffer.common.metadata.SystemQuery.GetMemberMarks;
 import io.coffer.common.time.ManualTime;
 import io.coffer.dataserver.background.SystemGroup;
 import io.coffer.dataserver.chunk.OpenStore;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,13 +35,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -66,19 +56,24 @@ final class RepairEngineTest {
     private final ManualTime time = new ManualTime(
             OpenStore.extent(1000).birthMillis() + DAY.multipliedBy(2).toMillis());
     private final RepairQueue queue = new RepairQueue(time);
-    private final Map<VolumeId, Volume> volumes = Collections.synchronizedMap(new HashMap<>());
-    private final List<MemberCaughtUp> caughtUp = Collections.synchronizedList(new ArrayList<>());
+
+    @AutoClose
+    private final MemoryMetadata metadata = new MemoryMetadata(time);
+
     private final Map<DiskId, Set<VolumeId>> doubtful = new HashMap<>();
     private final ExecutorService copyThreads = Executors.newCachedThreadPool();
     private OpenStore here;
     private OpenStore there;
     private volatile boolean otherIsAway;
-    private Disk.State otherDisk = Disk.State.HEALTHY;
 
     @BeforeEach
     void open() throws Exception {
         here = OpenStore.numbered(1, new CrashableFileSystem());
         there = OpenStore.numbered(2, otherFiles);
+        metadata.given().node(new Node(HERE, "", ""));
+        metadata.given().node(new Node(THERE, "", ""));
+        metadata.given().disk(new Disk(here.id(), HERE, "", Disk.State.HEALTHY, 1, 1));
+        metadata.given().disk(new Disk(there.id(), THERE, "", Disk.State.HEALTHY, 1, 1));
     }
 
     @AfterEach
@@ -100,25 +95,14 @@ final class RepairEngineTest {
 
     private void add(long volume, Member mine, Member other) {
         VolumeId id = new VolumeId(volume);
-        volumes.put(
-                id,
-                new Volume(
+        metadata.given()
+                .volume(new Volume(
                         id,
                         OpenStore.EPOCH,
                         "replica-2",
                         new ProtectionScheme.Replicated(2),
                         Volume.State.OPEN,
                         List.of(mine, other)));
-    }
-
-    private ClusterMap map() {
-        return ClusterMap.of(
-                1,
-                List.of(new Node(HERE, "", ""), new Node(THERE, "", "")),
-                List.of(
-                        new Disk(here.id(), HERE, "", Disk.State.HEALTHY, 1, 1),
-                        new Disk(there.id(), THERE, "", otherDisk, 1, 1)),
-                List.copyOf(volumes.values()));
     }
 
     private RepairEngine engine() {
@@ -130,8 +114,8 @@ final class RepairEngineTest {
                         HERE,
                         here.store,
                         stores,
-                        this::map,
-                        new SystemGroup(new Metadata(), time, new Random(1)),
+                        metadata::map,
+                        new SystemGroup(metadata, time, new Random(1)),
                         copyThreads,
                         () -> doubtful,
                         time,
@@ -141,33 +125,8 @@ final class RepairEngineTest {
                 queue);
     }
 
-    /** Knows the volumes, and brings members up as it is told. */
-    private final class Metadata implements MetadataClient {
-        @Override
-        @SuppressWarnings("unchecked") // each command has the answer that is its own
-        public <R extends Reply> CompletableFuture<R> submit(GroupId group, RequestId request, Command<R> command) {
-            switch (command) {
-                case MemberCaughtUp done -> {
-                    caughtUp.add(done);
-                    add(done.volume().value(), mine());
-                    return CompletableFuture.completedFuture((R) Reply.DONE);
-                }
-                case MarkBehind marked -> {
-                    for (MissedWrite missed : marked.missed()) {
-                        add(missed.volume().value(), mine().behindSince(missed.bornMillis()));
-                    }
-                    return CompletableFuture.completedFuture((R) new Reply.BehindReply(List.of()));
-                }
-                default -> throw new AssertionError(command);
-            }
-        }
-
-        @Override
-        @SuppressWarnings("unchecked") // the only query is for the marks
-        public <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
-            Volume volume = volumes.get(((GetMemberMarks) query).volume());
-            return CompletableFuture.completedFuture((R) new Reply.MarksReply(0, volume));
-        }
+    private List<MemberCaughtUp> caughtUp() {
+        return metadata.calls(MemberCaughtUp.class);
     }
 
     private void runUntil(RepairEngine engine, BooleanSupplier isDone) throws InterruptedException {
@@ -218,7 +177,7 @@ final class RepairEngineTest {
         RepairEngine engine = engine();
         engine.steps().getFirst().step(); // lists
         engine.steps().getFirst().step(); // counts
-        runUntil(engine, () -> !caughtUp.isEmpty());
+        runUntil(engine, () -> !caughtUp().isEmpty());
         assertThat(together.getCount()).isZero();
         for (int number = 0; number < 64; number++) {
             assertIsHere(1, number);
@@ -237,7 +196,7 @@ final class RepairEngineTest {
         for (RepairStep step : engine().steps()) {
             threads.add(RepairThread.start("repair", step, Threads.PLATFORM));
         }
-        await().until(() -> caughtUp.size() == 4);
+        await().until(() -> caughtUp().size() == 4);
         assertThat(together.getCount()).isZero();
         for (RepairThread thread : threads) {
             thread.close();
@@ -324,8 +283,8 @@ final class RepairEngineTest {
         }
         doubtful.put(here.id(), Set.of(new VolumeId(4)));
         RepairEngine engine = engine();
-        runUntil(engine, () -> !caughtUp.isEmpty());
-        assertThat(caughtUp).extracting(MemberCaughtUp::volume).containsExactly(new VolumeId(4));
+        runUntil(engine, () -> !caughtUp().isEmpty());
+        assertThat(caughtUp()).extracting(MemberCaughtUp::volume).containsExactly(new VolumeId(4));
         assertIsHere(4, 4);
     }
 
@@ -335,13 +294,13 @@ final class RepairEngineTest {
         long since = OpenStore.extent(0).birthMillis();
         add(1, mine().behindSince(since), new Member(THERE, there.id()).behindSince(since));
         put(there, 1, 1);
-        otherDisk = Disk.State.FAILED;
+        metadata.given().disk(new Disk(there.id(), THERE, "", Disk.State.FAILED, 1, 1));
         otherIsAway = true;
         RepairEngine engine = engine();
-        runUntil(engine, () -> engine.done().postponed() > 0 || !caughtUp.isEmpty());
-        assertThat(caughtUp).isEmpty();
+        runUntil(engine, () -> engine.done().postponed() > 0 || !caughtUp().isEmpty());
+        assertThat(caughtUp()).isEmpty();
         otherIsAway = false;
-        runUntil(engine, () -> !caughtUp.isEmpty());
+        runUntil(engine, () -> !caughtUp().isEmpty());
         assertIsHere(1, 1);
     }
 

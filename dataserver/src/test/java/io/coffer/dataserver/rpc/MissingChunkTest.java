@@ -13,15 +13,8 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.concurrent.Threads;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.id.RequestId;
 import io.coffer.common.io.fault.CrashableFileSystem;
-import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.MetadataClient;
-import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.Query;
-import io.coffer.common.metadata.Reply;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.background.SystemGroup;
@@ -31,6 +24,8 @@ import io.coffer.dataserver.repair.RepairEngine;
 import io.coffer.dataserver.repair.RepairQueue;
 import io.coffer.dataserver.repair.RepairStep;
 import io.coffer.dataserver.repair.RepairThread;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,10 +34,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +50,10 @@ final class MissingChunkTest {
 
     private final RepairQueue queue = new RepairQueue(Ticker.SYSTEM);
     private final List<RepairThread> threads = new ArrayList<>();
+
+    @AutoClose
+    private final MemoryMetadata metadata = new MemoryMetadata(WallClock.SYSTEM);
+
     private OpenStore here;
     private OpenStore there;
     private LocalChunkStore served;
@@ -80,7 +79,7 @@ final class MissingChunkTest {
                         served,
                         node -> Optional.of(node.equals(THERE) ? there.store : served),
                         () -> map,
-                        new SystemGroup(new NoMetadata(), WallClock.SYSTEM, new Random(1)),
+                        new SystemGroup(metadata.through(Interceptor.unavailable()), WallClock.SYSTEM, new Random(1)),
                         Runnable::run,
                         Map::of,
                         WallClock.SYSTEM,
@@ -100,18 +99,6 @@ final class MissingChunkTest {
         }
         here.close();
         there.close();
-    }
-
-    private static final class NoMetadata implements MetadataClient {
-        @Override
-        public <R extends Reply> CompletableFuture<R> submit(GroupId group, RequestId request, Command<R> command) {
-            return CompletableFuture.failedFuture(new MetadataUnavailableException("not here", null));
-        }
-
-        @Override
-        public <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
-            return CompletableFuture.failedFuture(new MetadataUnavailableException("not here", null));
-        }
     }
 
     private static ChunkAddress chunk(OpenStore store, int index) {

@@ -14,6 +14,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -21,6 +22,7 @@ import io.coffer.common.metadata.SystemCommand.MarkBehind;
 import io.coffer.common.metadata.SystemCommand.MissedWrite;
 import io.coffer.common.metadata.SystemQuery.GetMemberMarks;
 import io.coffer.common.time.WallClock;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,13 +37,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Extents that are written to volumes as the gateway does it, and a model of what was acknowledged: an extent counts once a write quorum has
- * it durably and the placement knows which members missed it.
+ * it durably and the metadata know which members missed it.
  */
 final class CheckedVolumes {
     /** How long a writer waits for each member. */
     private static final long PATIENCE_SECONDS = 5;
 
-    private final SimulatedPlacement placement;
+    private final MemoryMetadata metadata;
     private final ChunkStores stores;
     private final WallClock clock;
     private final Random random;
@@ -64,8 +66,8 @@ final class CheckedVolumes {
         }
     }
 
-    CheckedVolumes(SimulatedPlacement placement, ChunkStores stores, WallClock clock, Random random) {
-        this.placement = placement;
+    CheckedVolumes(MemoryMetadata metadata, ChunkStores stores, WallClock clock, Random random) {
+        this.metadata = metadata;
         this.stores = stores;
         this.clock = clock;
         this.random = random;
@@ -133,7 +135,7 @@ final class CheckedVolumes {
     private boolean isNoted(List<MissedWrite> missed) {
         try {
             return missed.isEmpty()
-                    || ((Reply.BehindReply) placement.apply(new MarkBehind(missed)))
+                    || metadata.attempt(GroupId.SYSTEM, new MarkBehind(missed))
                             .stale()
                             .isEmpty();
         } catch (RefusedException e) {
@@ -156,7 +158,7 @@ final class CheckedVolumes {
     }
 
     private void delete(Extent extent) {
-        Volume volume = placement.map().volumes().get(extent.volume());
+        Volume volume = metadata.map().volumes().get(extent.volume());
         for (int index = 0; index < volume.members().size(); index++) {
             try {
                 store(volume.members().get(index)).delete(extent.at(volume, index));
@@ -177,7 +179,7 @@ final class CheckedVolumes {
             return;
         }
         Extent extent = acknowledged.get(any());
-        Volume volume = placement.map().volumes().get(extent.volume());
+        Volume volume = metadata.map().volumes().get(extent.volume());
         List<String> failures = new ArrayList<>();
         for (int index = 0; index < volume.members().size(); index++) {
             String failure = read(extent, volume, index);
@@ -210,8 +212,7 @@ final class CheckedVolumes {
         for (Extent extent : List.copyOf(acknowledged.values())) {
             for (int index = 0;
                     index
-                            < placement
-                                    .map()
+                            < metadata.map()
                                     .volumes()
                                     .get(extent.volume())
                                     .members()
@@ -229,7 +230,7 @@ final class CheckedVolumes {
     }
 
     private Reply.MarksReply marks(Extent extent, int index) throws RefusedException {
-        return (Reply.MarksReply) placement.answer(new GetMemberMarks(extent.volume(), index));
+        return metadata.ask(new GetMemberMarks(extent.volume(), index));
     }
 
     private boolean has(Extent extent, Volume volume, int index) {
@@ -244,7 +245,7 @@ final class CheckedVolumes {
     @Nullable
     String firstFlaw() {
         for (Extent extent : List.copyOf(acknowledged.values())) {
-            Volume volume = placement.map().volumes().get(extent.volume());
+            Volume volume = metadata.map().volumes().get(extent.volume());
             for (int index = 0; index < volume.members().size(); index++) {
                 String failure = read(extent, volume, index);
                 if (failure != null) {

@@ -11,6 +11,7 @@ import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.fault.CrashableFileSystem;
@@ -21,6 +22,7 @@ import io.coffer.dataserver.DataServerOptions;
 import io.coffer.dataserver.background.MaintenanceRates;
 import io.coffer.dataserver.disk.DiskOptions;
 import io.coffer.dataserver.repair.RepairEngine;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * one of them comes back empty, as it was some time ago, or never. Whoever counts as complete must have all that was acknowledged, at any
  * time; and once the troubles are over, repair must make all members whole again.
  */
-public final class ReplicaLife implements Simulation.Scenario {
+public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
     private static final int NODES = 4;
     private static final int VOLUMES = 3;
     private static final int CLIENTS = 3;
@@ -54,6 +56,7 @@ public final class ReplicaLife implements Simulation.Scenario {
     private final List<Thread> restarts = new ArrayList<>();
     private final List<Throwable> failures = new ArrayList<>();
     private Simulation simulation;
+    private final MemoryMetadata metadata = new MemoryMetadata(this::millis);
     private Random random;
     private SimulatedPlacement placement;
     private CheckedVolumes volumes;
@@ -80,8 +83,8 @@ public final class ReplicaLife implements Simulation.Scenario {
     public void run(Simulation chosen) throws InterruptedException {
         simulation = chosen;
         random = chosen.random();
-        placement = new SimulatedPlacement(this::millis);
-        volumes = new CheckedVolumes(placement, this::reach, this::millis, random);
+        placement = new SimulatedPlacement(metadata);
+        volumes = new CheckedVolumes(metadata, this::reach, this::millis, random);
         found();
         Thread reports = start("reports", this::report);
         int phases = 1 + random.nextInt(MAX_PHASES);
@@ -99,6 +102,12 @@ public final class ReplicaLife implements Simulation.Scenario {
         for (SimulatedNode node : nodes) {
             node.stop();
         }
+    }
+
+    /** Called outside the simulation, because it may wait for real threads. */
+    @Override
+    public void close() {
+        metadata.close();
     }
 
     private long millis() {
@@ -138,13 +147,14 @@ public final class ReplicaLife implements Simulation.Scenario {
                     .mapToObj(index -> disks.get((first + index) % NODES))
                     .map(disk -> new Member(disk.node(), disk.id()))
                     .toList();
-            placement.found(new Volume(
-                    new VolumeId(number),
-                    1,
-                    "replica-" + copies,
-                    new ProtectionScheme.Replicated(copies),
-                    Volume.State.OPEN,
-                    members));
+            metadata.given()
+                    .volume(new Volume(
+                            new VolumeId(number),
+                            1,
+                            "replica-" + copies,
+                            new ProtectionScheme.Replicated(copies),
+                            Volume.State.OPEN,
+                            members));
         }
     }
 
@@ -324,8 +334,14 @@ public final class ReplicaLife implements Simulation.Scenario {
                                 : node.id().equals(lost) ? Node.State.LOST : Node.State.DOWN);
                 if (calm || random.nextInt(4) == 0) {
                     for (DiskStatus disk : node.statuses()) {
-                        placement.apply(new ReportDisk(
-                                disk.disk(), disk.state(), disk.totalBytes(), disk.freeBytes(), disk.sequence()));
+                        metadata.attempt(
+                                GroupId.SYSTEM,
+                                new ReportDisk(
+                                        disk.disk(),
+                                        disk.state(),
+                                        disk.totalBytes(),
+                                        disk.freeBytes(),
+                                        disk.sequence()));
                     }
                 }
             }

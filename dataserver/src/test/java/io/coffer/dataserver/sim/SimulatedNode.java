@@ -6,17 +6,9 @@ import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.ClusterId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.id.RequestId;
-import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
 import io.coffer.common.sim.Simulation;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.DataServer;
@@ -28,11 +20,11 @@ import io.coffer.dataserver.disk.DiskRefusedException;
 import io.coffer.dataserver.repair.RepairEngine;
 import io.coffer.dataserver.repair.RepairQueue;
 import io.coffer.dataserver.repair.RunningRepair;
+import io.coffer.metaserver.memory.Interceptor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A node with one disk, and the process that runs there: a data server with its repair, wired as in the product. */
@@ -145,9 +137,14 @@ final class SimulatedNode {
     }
 
     /** One life of the node, and its connection to the metadata. */
-    private final class Process implements MetadataClient {
+    private final class Process {
         private final SystemGroup group = new SystemGroup(
-                this, surroundings.clock(), surroundings.simulation().random());
+                surroundings
+                        .placement()
+                        .metadata
+                        .through(Interceptor.unavailable().when(call -> !this.alive)),
+                surroundings.clock(),
+                surroundings.simulation().random());
         private final RepairQueue queue = new RepairQueue(surroundings.simulation());
         private boolean alive = true;
         private boolean serving;
@@ -224,32 +221,5 @@ final class SimulatedNode {
             repair.close();
             server.close();
         }
-
-        @Override
-        @SuppressWarnings("unchecked") // each command has the answer that is its own
-        public <R extends Reply> CompletableFuture<R> submit(GroupId to, RequestId request, Command<R> command) {
-            return call(() -> (R) surroundings.placement().apply((SystemCommand<?>) command));
-        }
-
-        @Override
-        @SuppressWarnings("unchecked") // as above
-        public <R extends Reply> CompletableFuture<R> query(GroupId to, Query<R> query) {
-            return call(() -> (R) surroundings.placement().answer((SystemQuery<?>) query));
-        }
-
-        private <R extends Reply> CompletableFuture<R> call(Call<R> call) {
-            if (!alive) {
-                return CompletableFuture.failedFuture(new MetadataUnavailableException("not connected", null));
-            }
-            try {
-                return CompletableFuture.completedFuture(call.run());
-            } catch (RefusedException e) {
-                return CompletableFuture.failedFuture(e);
-            }
-        }
-    }
-
-    private interface Call<R> {
-        R run() throws RefusedException;
     }
 }

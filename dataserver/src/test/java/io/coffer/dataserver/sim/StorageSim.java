@@ -48,9 +48,10 @@ final class StorageSim {
         // the same way again.
         System.gc();
         Simulation simulation = new Simulation(seed);
-        try {
-            simulation.run(loader.make(scenario, Simulation.Scenario.class));
-        } catch (AssertionError | RuntimeException e) {
+        Simulation.Scenario life = loader.make(scenario, Simulation.Scenario.class);
+        try (AutoCloseable resources = life instanceof AutoCloseable closeable ? closeable : null) {
+            simulation.run(life);
+        } catch (AssertionError | Exception e) {
             throw new AssertionError(
                     "%s: -Dseed=%d shows it: %s".formatted(scenario.getSimpleName(), seed, reason(e)), e);
         }

@@ -15,8 +15,9 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.HeldOrphans;
-import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.SystemCommand;
 import io.coffer.gateway.s3.FakeExchange;
+import io.coffer.metaserver.memory.Interceptor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -30,19 +31,20 @@ final class AdminClusterTest extends AdminFixture {
         NodeId node = new NodeId(new UUID(0, 1));
         DiskId one = new DiskId(new UUID(0, 2));
         DiskId two = new DiskId(new UUID(0, 3));
-        group.map = ClusterMap.of(
-                1,
-                List.of(new Node(node, "site/rack/node", "")),
-                List.of(
-                        new Disk(one, node, "/b", Disk.State.HEALTHY, 100, 40),
-                        new Disk(two, node, "/a", Disk.State.FAILED, 100, 30)),
-                List.of(new Volume(
-                        new VolumeId(7),
-                        3,
-                        "replica-2",
-                        new ProtectionScheme.Replicated(2),
-                        Volume.State.OPEN,
-                        List.of(new Member(node, one), new Member(node, two)))));
+        group.given()
+                .map(ClusterMap.of(
+                        1,
+                        List.of(new Node(node, "site/rack/node", "")),
+                        List.of(
+                                new Disk(one, node, "/b", Disk.State.HEALTHY, 100, 40),
+                                new Disk(two, node, "/a", Disk.State.FAILED, 100, 30)),
+                        List.of(new Volume(
+                                new VolumeId(7),
+                                3,
+                                "replica-2",
+                                new ProtectionScheme.Replicated(2),
+                                Volume.State.OPEN,
+                                List.of(new Member(node, one), new Member(node, two))))));
 
         JsonNode disks = ok("GET", "/v1/disks", "").get("items");
         assertThat(disks.get(0).get("path").asString()).isEqualTo("/a");
@@ -65,11 +67,12 @@ final class AdminClusterTest extends AdminFixture {
 
     @Test
     void aFullDiskIsNamedThoughTheMetadataOnItHaveNoRoomForTheNews() {
-        group.map = ClusterMap.of(
-                1,
-                List.of(new Node(node(1), "site/rack/node", "")),
-                List.of(new Disk(disk(1), node(1), "/a", Disk.State.HEALTHY, 100, 50)),
-                List.of());
+        group.given()
+                .map(ClusterMap.of(
+                        1,
+                        List.of(new Node(node(1), "site/rack/node", "")),
+                        List.of(new Disk(disk(1), node(1), "/a", Disk.State.HEALTHY, 100, 50)),
+                        List.of()));
         diskStatuses.add(new DiskStatus(disk(1), "/a", Disk.State.READ_ONLY, 100, 2, 90, 1, "full: 2 bytes are free"));
 
         JsonNode status = ok("GET", "/v1/status", "");
@@ -86,15 +89,16 @@ final class AdminClusterTest extends AdminFixture {
         DiskId full = disk(1);
         DiskId missing = disk(2);
         DiskId replaced = disk(3);
-        group.map = ClusterMap.of(
-                1,
-                List.of(new Node(node(1), "site/rack/node", "")),
-                List.of(
-                        new Disk(full, node(1), "/a", Disk.State.READ_ONLY, 100, 0),
-                        new Disk(missing, node(1), "/b", Disk.State.FAILED, 100, 0),
-                        new Disk(replaced, node(1), "/c", Disk.State.FAILED, 100, 0),
-                        new Disk(disk(4), node(1), "/c", Disk.State.HEALTHY, 100, 50)),
-                List.of());
+        group.given()
+                .map(ClusterMap.of(
+                        1,
+                        List.of(new Node(node(1), "site/rack/node", "")),
+                        List.of(
+                                new Disk(full, node(1), "/a", Disk.State.READ_ONLY, 100, 0),
+                                new Disk(missing, node(1), "/b", Disk.State.FAILED, 100, 0),
+                                new Disk(replaced, node(1), "/c", Disk.State.FAILED, 100, 0),
+                                new Disk(disk(4), node(1), "/c", Disk.State.HEALTHY, 100, 50)),
+                        List.of()));
         diskStatuses.add(new DiskStatus(full, "/a", Disk.State.READ_ONLY, 100, 0, 90, 1, "full: 0 bytes are free"));
         diskStatuses.add(new DiskStatus(disk(4), "/c", Disk.State.HEALTHY, 100, 50, 0, 1, ""));
 
@@ -108,35 +112,32 @@ final class AdminClusterTest extends AdminFixture {
         refused(run("POST", "/v1/disks/" + full + "/replace", ""), 409, "DiskInUse");
         assertThat(run("POST", "/v1/disks/" + missing + "/replace", "").status())
                 .isEqualTo(204);
-        assertThat(group.map.disks().get(missing).path()).isEmpty();
+        assertThat(group.map().disks().get(missing).path()).isEmpty();
 
-        group.map = ClusterMap.of(
-                group.map.revision() + 1,
-                List.of(new Node(node(1), "site/rack/node", "").withState(Node.State.DOWN)),
-                List.copyOf(group.map.disks().values()),
-                List.of());
+        group.tell(new SystemCommand.SetNodeState(node(1), Node.State.DOWN));
         assertThat(run("POST", "/v1/disks/" + full + "/replace", "").status())
                 .as("its node doesn't run without it")
                 .isEqualTo(204);
-        assertThat(group.map.disks().get(full).state()).isEqualTo(Disk.State.FAILED);
+        assertThat(group.map().disks().get(full).state()).isEqualTo(Disk.State.FAILED);
     }
 
     @Test
     void orphansThatAreHeldAreShownAndDeletedOnAnOperatorsWord() {
         DiskId many = disk(1);
         DiskId older = disk(2);
-        group.map = ClusterMap.of(
-                1,
-                List.of(new Node(node(1), "site/rack/node", "")),
-                List.of(new Disk(many, node(1), "/many", Disk.State.HEALTHY, 100, 40)),
-                List.of());
+        group.given()
+                .map(ClusterMap.of(
+                        1,
+                        List.of(new Node(node(1), "site/rack/node", "")),
+                        List.of(new Disk(many, node(1), "/many", Disk.State.HEALTHY, 100, 40)),
+                        List.of()));
         assertThat(ok("GET", "/v1/status", "").get("heldOrphanBytes").asLong()).isZero();
         HeldOrphans held = new HeldOrphans(
                 5,
                 List.of(
                         new HeldOrphans.Item(many, HeldOrphans.Reason.MANY, 3, 3000, false),
                         new HeldOrphans.Item(older, HeldOrphans.Reason.OLDER, 1, 100, false)));
-        group.documents.put(HeldOrphans.NAME, new Reply.DocumentReply(HeldOrphans.NAME, 4, held.encode()));
+        group.given().document(HeldOrphans.NAME, held.encode());
 
         assertThat(ok("GET", "/v1/status", "").get("heldOrphanBytes").asLong()).isEqualTo(3100);
         JsonNode item = ok("GET", "/v1/orphans", "").get("items").get(1);
@@ -145,7 +146,8 @@ final class AdminClusterTest extends AdminFixture {
         assertThat(item.get("state").asString()).isEqualTo("HELD");
 
         assertThat(run("DELETE", "/v1/orphans/" + many, "").status()).isEqualTo(204);
-        assertThat(HeldOrphans.decode(group.documents.get(HeldOrphans.NAME).value()))
+        assertThat(HeldOrphans.decode(
+                        group.document(HeldOrphans.NAME).orElseThrow().value()))
                 .isEqualTo(held.allow(many));
         refused(run("DELETE", "/v1/orphans/" + older, ""), 409, "OlderThanMetadata");
         refused(run("DELETE", "/v1/orphans/" + disk(3), ""), 404, "NoSuchOrphans");
@@ -179,14 +181,15 @@ final class AdminClusterTest extends AdminFixture {
                     node(i), role, "n" + i, "s/r/h" + i, "h:1", "", i == other ? state : Node.State.UP, false));
             disks.add(new Disk(disk(i), node(i), "/d" + i, Disk.State.HEALTHY, 100, 40));
         }
-        group.map = ClusterMap.of(
-                1,
-                nodes,
-                disks,
-                List.of(volumes),
-                List.of(
-                        new MetadataGroup(GroupId.SYSTEM, List.of(node(5), node(6), node(7))),
-                        new MetadataGroup(new GroupId(1), List.of(node(6), node(7), node(5)))));
+        group.given()
+                .map(ClusterMap.of(
+                        1,
+                        nodes,
+                        disks,
+                        List.of(volumes),
+                        List.of(
+                                new MetadataGroup(GroupId.SYSTEM, List.of(node(5), node(6), node(7))),
+                                new MetadataGroup(new GroupId(1), List.of(node(6), node(7), node(5))))));
     }
 
     private String redundancy() {
@@ -197,7 +200,7 @@ final class AdminClusterTest extends AdminFixture {
     void aMetadataGroupThatDoesNotAnswerIsToldWhateverTheMapSays() {
         cluster(0, Node.State.UP);
         assertThat(redundancy()).isEqualTo("WHOLE");
-        group.silent.add(new GroupId(1));
+        group.intercept(Interceptor.silent().when(call -> call.group().equals(new GroupId(1))));
         assertThat(redundancy()).isEqualTo("UNAVAILABLE");
     }
 
@@ -228,15 +231,7 @@ final class AdminClusterTest extends AdminFixture {
     }
 
     private void behind(NodeId... nodes) {
-        ClusterMap map = group.map;
-        group.map = ClusterMap.of(
-                map.revision(),
-                List.copyOf(map.nodes().values()),
-                List.copyOf(map.disks().values()),
-                List.copyOf(map.volumes().values()),
-                map.groups().values().stream()
-                        .map(one -> one.withBehind(List.of(nodes)))
-                        .toList());
+        group.map().groups().keySet().forEach(id -> group.tell(new SystemCommand.SetGroupBehind(id, List.of(nodes))));
     }
 
     @Test

@@ -23,6 +23,7 @@ import io.coffer.gateway.rewrap.KeyRewraps;
 import io.coffer.gateway.s3.FakeExchange;
 import io.coffer.gateway.s3.RequestIds;
 import io.coffer.gateway.s3.operation.bucket.NewBuckets;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -42,7 +44,9 @@ abstract class AdminFixture {
     static final AccountId ROOT = new AccountId("000000000001");
     static final String ROOT_SECRET = "root-secret";
 
-    final MemorySystemGroup group = new MemorySystemGroup();
+    @AutoClose
+    final MemoryMetadata group = new MemoryMetadata(() -> this.now);
+
     long now = 1_700_000_000_000L;
     final InstantSource clock = () -> Instant.ofEpochMilli(now);
     final Random random = new Random(1);
@@ -80,7 +84,7 @@ abstract class AdminFixture {
 
     @BeforeEach
     void makeRoot() throws Exception {
-        group.accounts.put(ROOT, new Account(ROOT, "f".repeat(64), "root", "", true, true, 0));
+        group.given().account(new Account(ROOT, "f".repeat(64), "root", "", true, true, 0));
         accounts.ensureRootKey(ROOT, "ROOT", ROOT_SECRET);
     }
 

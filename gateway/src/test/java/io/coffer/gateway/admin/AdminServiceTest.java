@@ -8,16 +8,23 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
+import io.coffer.common.metadata.AccessKey;
+import io.coffer.common.metadata.Account;
 import io.coffer.common.metadata.Bucket;
+import io.coffer.common.metadata.BucketCommand;
 import io.coffer.common.metadata.JoinToken;
 import io.coffer.common.metadata.Partition;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.SystemCommand;
+import io.coffer.common.metadata.SystemQuery;
 import io.coffer.common.metadata.Versioning;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.TestAuthority;
 import io.coffer.gateway.auth.Secret;
 import io.coffer.gateway.s3.FakeExchange;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.MetadataCall;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
@@ -33,6 +40,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 final class AdminServiceTest extends AdminFixture {
+    private AccessKey storedKey(String name) {
+        return group.ask(new SystemQuery.GetAccessKey(name)).key();
+    }
+
+    private void refuseCommands(RefusedException refusal) {
+        group.intercept(Interceptor.failing(refusal).when(MetadataCall::isCommand));
+    }
+
     @Test
     void healthAndMetricsNeedNoKey() {
         assertThat(unsigned("GET", "/healthz").text()).isEqualTo("ok\n");
@@ -69,12 +84,12 @@ final class AdminServiceTest extends AdminFixture {
                         .asBoolean())
                 .isFalse();
         done(run("POST", "/v1/accounts/" + id + "/enable", ""));
-        group.buckets.put("b", bucket("b", new AccountId(id)));
-        group.buckets.put("of-root", bucket("of-root", ROOT));
+        group.given().bucket("b", new AccountId(id));
+        group.given().bucket("of-root", ROOT);
         FakeExchange notEmpty = run("DELETE", "/v1/accounts/alice", "");
         refused(notEmpty, 409, "AccountNotEmpty");
         assertThat(notEmpty.text()).contains("delete them first: b\"");
-        group.buckets.clear();
+        done(run("DELETE", "/v1/buckets/b", ""));
         done(run("DELETE", "/v1/accounts/" + id, ""));
         refused(run("DELETE", "/v1/accounts/" + id, ""), 404, "NoSuchAccount");
     }
@@ -82,7 +97,7 @@ final class AdminServiceTest extends AdminFixture {
     @ParameterizedTest
     @EnumSource(Refusal.class)
     void whateverTheMetadataRefuseIsAnswered(Refusal refusal) {
-        group.refusing = new RefusedException(refusal, "20393984 bytes are free for metadata");
+        refuseCommands(new RefusedException(refusal, "20393984 bytes are free for metadata"));
         FakeExchange exchange = run("POST", "/v1/accounts", "{\"name\":\"alice\"}");
         assertThat(exchange.status()).as(exchange.text()).isBetween(400, 599).isNotEqualTo(500);
         assertThat(exchange.text()).contains("requestId");
@@ -90,11 +105,11 @@ final class AdminServiceTest extends AdminFixture {
 
     @Test
     void aFullDiskIsNamedWithTheWordsOfTheRefusal() {
-        group.refusing = new RefusedException(Refusal.NO_SPACE, "20393984 bytes are free for metadata");
+        refuseCommands(new RefusedException(Refusal.NO_SPACE, "20393984 bytes are free for metadata"));
         FakeExchange exchange = run("POST", "/v1/accounts/root/enable", "");
         refused(exchange, 503, "InsufficientStorage");
         assertThat(exchange.text()).contains("20393984 bytes are free for metadata");
-        group.refusing = new RefusedException(Refusal.REQUEST_TOO_OLD);
+        refuseCommands(new RefusedException(Refusal.REQUEST_TOO_OLD));
         refused(run("POST", "/v1/accounts/root/enable", ""), 503, "ServiceUnavailable");
     }
 
@@ -115,7 +130,7 @@ final class AdminServiceTest extends AdminFixture {
         String secret = key.get("secretKey").asString();
         assertThat(access).matches("[A-Z2-7]{20}");
         assertThat(secret).matches("[A-Za-z0-9]{40}");
-        assertThat(sealer.open(access, group.keys.get(access).sealedSecret())).isEqualTo(Secret.of(secret));
+        assertThat(sealer.open(access, storedKey(access).sealedSecret())).isEqualTo(Secret.of(secret));
 
         JsonNode listed = ok("GET", "/v1/keys?account=alice", "").get("items");
         assertThat(listed).hasSize(1);
@@ -124,9 +139,9 @@ final class AdminServiceTest extends AdminFixture {
         assertThat(ok("GET", "/v1/keys", "").get("items")).hasSize(2);
 
         done(run("POST", "/v1/keys/" + access + "/disable", ""));
-        assertThat(group.keys.get(access).enabled()).isFalse();
+        assertThat(storedKey(access).enabled()).isFalse();
         done(run("POST", "/v1/keys/" + access + "/enable", ""));
-        assertThat(group.keys.get(access).enabled()).isTrue();
+        assertThat(storedKey(access).enabled()).isTrue();
         done(run("DELETE", "/v1/keys/" + access, ""));
         refused(run("POST", "/v1/keys/" + access + "/enable", ""), 404, "NoSuchAccessKey");
         refused(run("POST", "/v1/keys", "{\"account\":\"bob\"}"), 404, "NoSuchAccount");
@@ -166,7 +181,7 @@ final class AdminServiceTest extends AdminFixture {
             })
     void anAccountNeedsAGoodName(String body) {
         refused(run("POST", "/v1/accounts", body), 400, "InvalidArgument");
-        assertThat(group.accounts).hasSize(1);
+        assertThat(group.accounts()).hasSize(1);
     }
 
     @ParameterizedTest
@@ -194,7 +209,10 @@ final class AdminServiceTest extends AdminFixture {
     @Test
     void bucketsAndTheirUsageComeInPages() {
         for (String name : List.of("a-bucket", "b-bucket", "c-bucket")) {
-            group.buckets.put(name, bucket(name, ROOT));
+            Bucket bucket = group.given().bucket(ofTwoPartitions(name));
+            for (String key : List.of("a", "b", "c", "x", "y", "z")) {
+                group.given().object(bucket, key, 500);
+            }
         }
         JsonNode first = ok("GET", "/v1/buckets?limit=2", "");
         assertThat(first.get("items")).hasSize(2);
@@ -203,7 +221,7 @@ final class AdminServiceTest extends AdminFixture {
         assertThat(second.get("next").isNull()).isTrue();
         JsonNode usage = second.get("items").get(0);
         assertThat(usage.get("bucket").asString()).isEqualTo("c-bucket");
-        assertThat(usage.get("bytes").asLong()).as("of both partitions").isEqualTo(2000);
+        assertThat(usage.get("bytes").asLong()).as("of both partitions").isEqualTo(3000);
         assertThat(usage.get("objects").asLong()).isEqualTo(6);
         assertThat(usage.get("owner").asString()).as("the account's name").isEqualTo("root");
     }
@@ -211,35 +229,38 @@ final class AdminServiceTest extends AdminFixture {
     @Test
     void aBucketOfAnyAccountIsDeletedAndWithForceAlsoWhatIsInIt() {
         ok("POST", "/v1/accounts", "{\"name\":\"alice\"}");
-        AccountId alice = group.accounts.keySet().stream()
+        AccountId alice = group.accounts().stream()
+                .map(Account::id)
                 .filter(id -> !id.equals(ROOT))
                 .findFirst()
                 .orElseThrow();
-        group.buckets.put("b", bucket("b", alice));
-        group.full = true;
+        Bucket bucket = group.given().bucket("b", alice);
+        group.given().object(bucket, "key", 1);
         refused(run("DELETE", "/v1/buckets/b", ""), 409, "BucketNotEmpty");
         refused(run("DELETE", "/v1/buckets/b?force=yes", ""), 400, "InvalidArgument");
-        assertThat(group.purged).isEmpty();
+        assertThat(group.ask(new SystemQuery.ListPurges()).purges()).isEmpty();
         JsonNode purge = ok("DELETE", "/v1/buckets/b?force=true", "");
         assertThat(purge.get("state").asString()).isEqualTo("RUNNING");
-        group.full = false;
+        Partition only = bucket.partitions().getFirst();
+        group.tell(only.group(), new BucketCommand.PurgePartition(bucket.id(), only.id(), ByteBuffer.allocate(0), 10));
         done(run("DELETE", "/v1/buckets/b", ""));
         refused(run("DELETE", "/v1/buckets/b", ""), 404, "NoSuchBucket");
     }
 
-    private static Bucket bucket(String name, AccountId owner) {
+    private static Bucket ofTwoPartitions(String name) {
+        long id = name.charAt(0);
         return new Bucket(
-                new BucketId(1),
+                new BucketId(id),
                 name,
-                owner,
+                ROOT,
                 "us-east-1",
                 0,
                 Bucket.State.ACTIVE,
                 Versioning.UNVERSIONED,
                 "",
                 List.of(
-                        new Partition(new PartitionId(1), "", "m", new GroupId(1), 1),
-                        new Partition(new PartitionId(2), "m", "", new GroupId(1), 1)));
+                        new Partition(new PartitionId(2 * id), "", "m", new GroupId(1), 1),
+                        new Partition(new PartitionId(2 * id + 1), "m", "", new GroupId(1), 1)));
     }
 
     @Test
@@ -255,7 +276,8 @@ final class AdminServiceTest extends AdminFixture {
         assertThat(made.get("role").asString()).isEqualTo("dataserver");
         assertThat(Instant.parse(made.get("expires").asString()))
                 .isEqualTo(clock.instant().plus(Duration.ofHours(2)));
-        JoinToken kept = group.tokens.get(id);
+        JoinToken kept = group.ask(new SystemQuery.ListTokens()).tokens().getFirst();
+        assertThat(kept.id()).isEqualTo(id);
         assertThat(kept.role()).isEqualTo(Node.Role.DATASERVER);
         assertThat(kept.secretHash()).isEqualTo(ByteBuffer.wrap(invitation.secretHash()));
 
@@ -283,7 +305,7 @@ final class AdminServiceTest extends AdminFixture {
     void aTokenNeedsARoleAndALife(String body) {
         authority = Optional.of(new TestAuthority().authority().certificate());
         refused(run("POST", "/v1/tokens", body), 400, "InvalidArgument");
-        assertThat(group.tokens).isEmpty();
+        assertThat(group.ask(new SystemQuery.ListTokens()).tokens()).isEmpty();
     }
 
     @Test
@@ -295,9 +317,9 @@ final class AdminServiceTest extends AdminFixture {
     void anOperatorsKeyIsMadeEnabledOrGivenItsNewSecret() throws Exception {
         accounts.setKeyEnabled("ROOT", false);
         accounts.ensureRootKey(ROOT, "ROOT", ROOT_SECRET);
-        assertThat(group.keys.get("ROOT").enabled()).isTrue();
+        assertThat(storedKey("ROOT").enabled()).isTrue();
         accounts.ensureRootKey(ROOT, "ROOT", "another");
-        assertThat(sealer.open("ROOT", group.keys.get("ROOT").sealedSecret())).isEqualTo(Secret.of("another"));
+        assertThat(sealer.open("ROOT", storedKey("ROOT").sealedSecret())).isEqualTo(Secret.of("another"));
         AccountId other = accounts.createAccount("other", "").id();
         assertThatThrownBy(() -> accounts.ensureRootKey(other, "ROOT", "x")).isInstanceOf(RefusedException.class);
     }
@@ -311,10 +333,13 @@ final class AdminServiceTest extends AdminFixture {
         done(run("PUT", path, "{\"ownership\":\"ObjectWriter\"}"));
         assertThat(ok("GET", path, "").get("ownership").asString()).isEqualTo("ObjectWriter");
         // What is kept, which later versions must read.
-        assertThat(group.documents.entrySet()).singleElement().satisfies(stored -> {
-            assertThat(stored.getKey()).matches("account-object-ownership/[0-9]{12}");
+        assertThat(group.calls(SystemCommand.SetDocument.class)).singleElement().satisfies(stored -> {
+            assertThat(stored.name()).matches("account-object-ownership/[0-9]{12}");
             assertThat(StandardCharsets.UTF_8
-                            .decode(stored.getValue().value().duplicate())
+                            .decode(group.document(stored.name())
+                                    .orElseThrow()
+                                    .value()
+                                    .duplicate())
                             .toString())
                     .isEqualTo("ObjectWriter");
         });

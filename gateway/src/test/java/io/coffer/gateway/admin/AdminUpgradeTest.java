@@ -29,15 +29,16 @@ final class AdminUpgradeTest extends AdminFixture {
         List<Node> nodes = new ArrayList<>(List.of(fourth));
         for (int i = 1; i <= 3; i++) {
             nodes.add(node(i, Node.Role.METASERVER, Node.State.UP));
-            group.versions.put(id(i), KnownVersions.OWN);
+            group.heard(id(i), KnownVersions.OWN);
         }
-        group.versions.put(fourth.id(), known);
-        group.map = ClusterMap.of(
-                1,
-                nodes,
-                List.of(),
-                List.of(),
-                List.of(new MetadataGroup(GroupId.SYSTEM, List.of(id(1), id(2), id(3)))));
+        group.heard(fourth.id(), known);
+        group.given()
+                .map(ClusterMap.of(
+                        1,
+                        nodes,
+                        List.of(),
+                        List.of(),
+                        List.of(new MetadataGroup(GroupId.SYSTEM, List.of(id(1), id(2), id(3))))));
     }
 
     private static List<String> texts(JsonNode list) {
@@ -58,7 +59,7 @@ final class AdminUpgradeTest extends AdminFixture {
         assertThat(run("POST", "/v1/upgrade/finish", "").text())
                 .contains("\"UpgradeUnfinished\"")
                 .contains("the cluster stays at version 1: dataserver n4 knows version 1 alone");
-        assertThat(group.version).isEqualTo(1);
+        assertThat(group.version(GroupId.SYSTEM)).isEqualTo(1);
 
         cluster(node(4, Node.Role.DATASERVER, Node.State.UP), KnownVersions.OWN);
         status = ok("POST", "/v1/upgrade/finish", "");
@@ -70,7 +71,7 @@ final class AdminUpgradeTest extends AdminFixture {
     @Test
     void aLeaderOfAnEarlierReleaseIsWaitedFor() {
         cluster(node(4, Node.Role.GATEWAY, Node.State.UP), KnownVersions.OWN);
-        group.versions.clear();
+        group.forgetHeartbeats();
         JsonNode status = ok("GET", "/v1/upgrade", "");
         assertThat(status.get("finished").asBoolean()).isFalse();
         assertThat(texts(status.get("waitsFor")))
@@ -84,14 +85,8 @@ final class AdminUpgradeTest extends AdminFixture {
         assertThat(ok("GET", "/v1/upgrade/check", "").get("ready").asBoolean()).isTrue();
 
         cluster(node(4, Node.Role.DATASERVER, Node.State.DOWN), KnownVersions.OWN);
-        group.map = ClusterMap.of(
-                2,
-                List.copyOf(group.map.nodes().values()),
-                List.of(),
-                List.of(),
-                List.of(
-                        new MetadataGroup(GroupId.SYSTEM, List.of(id(1), id(2))),
-                        new MetadataGroup(new GroupId(1), List.of(id(1), id(2), id(3))).withBehind(List.of(id(3)))));
+        group.given().group(new MetadataGroup(GroupId.SYSTEM, List.of(id(1), id(2))));
+        group.given().group(new MetadataGroup(new GroupId(1), List.of(id(1), id(2), id(3))).withBehind(List.of(id(3))));
         JsonNode check = ok("GET", "/v1/upgrade/check", "");
         assertThat(check.get("ready").asBoolean()).isFalse();
         assertThat(texts(check.get("obstacles")))

@@ -3,7 +3,6 @@ package io.coffer.gateway.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.metadata.BackupNotes;
-import io.coffer.common.metadata.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +51,7 @@ final class BackupOperationsTest extends AdminFixture {
     void theStatusSaysWhenTheNewestWasMade() {
         assertThat(ok("GET", "/v1/status", "").get("lastBackup").asString()).isEmpty();
         BackupNotes notes = new BackupNotes(UUID.randomUUID(), 1_700_000_000_000L);
-        group.documents.put(BackupNotes.NAME, new Reply.DocumentReply(BackupNotes.NAME, 1, notes.encode()));
+        group.given().document(BackupNotes.NAME, notes.encode());
         assertThat(ok("GET", "/v1/status", "").get("lastBackup").asString()).isEqualTo("2023-11-14T22:13:20Z");
     }
 }

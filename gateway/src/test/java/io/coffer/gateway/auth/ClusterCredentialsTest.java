@@ -3,29 +3,25 @@ package io.coffer.gateway.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.id.GroupId;
-import io.coffer.common.id.RequestId;
-import io.coffer.common.metadata.AccessKey;
-import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.MetadataClient;
-import io.coffer.common.metadata.Query;
-import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.SystemCommand;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.client.MetadataService;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class ClusterCredentialsTest {
     private final SecretSealer sealer = sealer();
-    private final OneKey group = new OneKey();
+
+    @AutoClose
+    private final MemoryMetadata group = new MemoryMetadata(() -> 0);
+
     private long now = 1_000_000;
     private final ClusterCredentials credentials = credentials(sealer);
 
@@ -41,28 +37,11 @@ final class ClusterCredentialsTest {
                 new MetadataService(group, clock, () -> new Random(1), Duration.ofSeconds(1)), opener, clock);
     }
 
-    /** A system group that holds the key {@code A}. */
-    private final class OneKey implements MetadataClient {
-        private boolean enabled = true;
-        private int asked;
-
-        @Override
-        public <R extends Reply> CompletableFuture<R> submit(GroupId g, RequestId request, Command<R> command) {
-            throw new AssertionError("nothing is changed");
-        }
-
-        @Override
-        @SuppressWarnings("unchecked")
-        public <R extends Reply> CompletableFuture<R> query(GroupId g, Query<R> query) {
-            asked++;
-            String accessKey = ((SystemQuery.GetAccessKey) query).accessKey();
-            if (!accessKey.equals("A")) {
-                return CompletableFuture.failedFuture(new RefusedException(Refusal.NO_SUCH_ACCESS_KEY));
-            }
-            AccessKey key =
-                    new AccessKey("A", AuthFixture.ACCOUNT.id(), sealer.seal("A", Secret.of("sesame")), "", enabled, 0);
-            return CompletableFuture.completedFuture((R) new Reply.AccessKeyReply(key, AuthFixture.ACCOUNT));
-        }
+    @BeforeEach
+    void createKey() {
+        group.given().account(AuthFixture.ACCOUNT);
+        group.tell(new SystemCommand.CreateAccessKey(
+                "A", AuthFixture.ACCOUNT.id(), sealer.seal("A", Secret.of("sesame")), ""));
     }
 
     @Test
@@ -72,20 +51,20 @@ final class ClusterCredentialsTest {
             assertThat(credential.secret().is("sesame")).isTrue();
             assertThat(credential.account()).isEqualTo(AuthFixture.ACCOUNT);
         }
-        assertThat(group.asked).isEqualTo(1);
+        assertThat(group.calls()).hasSize(1);
     }
 
     @Test
     void anUnknownKeyIsRememberedToo() throws Exception {
         assertThat(credentials.find("B")).isEmpty();
         assertThat(credentials.find("B")).isEmpty();
-        assertThat(group.asked).isEqualTo(1);
+        assertThat(group.calls()).hasSize(1);
     }
 
     @Test
     void aDisabledKeyIsNoticedInLessThanTwoSeconds() throws Exception {
         assertThat(credentials.find("A").orElseThrow().enabled()).isTrue();
-        group.enabled = false;
+        group.tell(new SystemCommand.SetAccessKeyEnabled("A", false));
         now += ClusterCredentials.MAX_AGE_MILLIS;
         assertThat(credentials.find("A").orElseThrow().enabled()).isFalse();
         assertThat(ClusterCredentials.MAX_AGE_MILLIS).isLessThan(2000);
@@ -94,7 +73,7 @@ final class ClusterCredentialsTest {
     @Test
     void aClockThatWasSetBackDoesntKeepAKeyAlive() throws Exception {
         credentials.find("A");
-        group.enabled = false;
+        group.tell(new SystemCommand.SetAccessKeyEnabled("A", false));
         now -= 3_600_000;
         assertThat(credentials.find("A").orElseThrow().enabled()).isFalse();
     }
@@ -104,9 +83,9 @@ final class ClusterCredentialsTest {
         for (int i = 0; i <= ClusterCredentials.MAX_REMEMBERED; i++) {
             credentials.find("stranger" + i);
         }
-        int asked = group.asked;
+        int asked = group.calls().size();
         credentials.find("stranger0");
-        assertThat(group.asked).as("the first was forgotten").isEqualTo(asked + 1);
+        assertThat(group.calls()).as("the first was forgotten").hasSize(asked + 1);
     }
 
     @Test

@@ -4,80 +4,42 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.id.BucketId;
-import io.coffer.common.id.GroupId;
-import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketSettings;
-import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.MetadataClient;
-import io.coffer.common.metadata.Query;
-import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.metaserver.memory.HeldCalls;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 final class BucketCacheTest {
     private static final int ASKERS = 20;
 
-    private final SystemGroup group = new SystemGroup();
+    @AutoClose
+    private final MemoryMetadata group = new MemoryMetadata(() -> 0);
+
+    private final HeldCalls questions = new HeldCalls();
     private final BucketCache buckets = new BucketCache(
             new MetadataService(
-                    group, () -> Instant.ofEpochMilli(0), () -> new SplittableRandom(1), Duration.ofSeconds(30)),
+                    group.through(questions),
+                    () -> Instant.ofEpochMilli(0),
+                    () -> new SplittableRandom(1),
+                    Duration.ofSeconds(30)),
             () -> Instant.ofEpochMilli(0));
 
-    /** Answers when it is told to. */
-    private static final class SystemGroup implements MetadataClient {
-        final BlockingQueue<CompletableFuture<Reply>> questions = new LinkedBlockingQueue<>();
-
-        @Override
-        public <R extends Reply> CompletableFuture<R> submit(GroupId g, RequestId request, Command<R> command) {
-            throw new AssertionError("nothing is changed");
-        }
-
-        @Override
-        @SuppressWarnings("unchecked")
-        public <R extends Reply> CompletableFuture<R> query(GroupId g, Query<R> query) {
-            CompletableFuture<Reply> answer = new CompletableFuture<>();
-            questions.add(answer);
-            return (CompletableFuture<R>) answer;
-        }
-
-        void refuse() throws InterruptedException {
-            questions.take().completeExceptionally(new RefusedException(Refusal.NO_SUCH_BUCKET));
-        }
-
-        void find(Bucket bucket) throws InterruptedException {
-            questions.take().complete(new Reply.BucketReply(bucket));
-        }
-    }
-
-    private static Bucket bucket() {
-        return new Bucket(
-                new BucketId(1),
-                "bucket",
-                new AccountId("000000000001"),
-                "us-east-1",
-                0,
-                Bucket.State.ACTIVE,
-                "",
-                List.of(),
-                BucketSettings.UNSET);
+    private Bucket createBucket() {
+        return group.given().bucket("bucket", new AccountId("000000000001"));
     }
 
     /** Has many ask while a question is under way, and waits until all of them do. */
@@ -108,17 +70,18 @@ final class BucketCacheTest {
         try (ExecutorService threads =
                 Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
             Future<Bucket> first = threads.submit(() -> buckets.recall("bucket"));
-            Awaitility.await().until(() -> group.questions.size() == 1);
+            Awaitility.await().until(() -> questions.size() == 1);
             List<Future<Bucket>> others = askAtOnce(threads, () -> buckets.recall("bucket"));
-            assertThat(group.questions).hasSize(1);
-            group.refuse();
+            assertThat(questions.size()).isOne();
+            questions.take().release();
             assertMissing(first);
             // The bucket may have been made while the first question was under way: the others have one of their own.
-            group.find(bucket());
+            Bucket bucket = createBucket();
+            questions.take().release();
             for (Future<Bucket> other : others) {
-                assertThat(other.get()).isEqualTo(bucket());
+                assertThat(other.get()).isEqualTo(bucket);
             }
-            assertThat(group.questions).isEmpty();
+            assertThat(questions.size()).isZero();
         }
     }
 
@@ -127,14 +90,15 @@ final class BucketCacheTest {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < 3; i++) {
                 Future<Bucket> asked = threads.submit(() -> buckets.recall("bucket"));
-                group.refuse();
+                questions.take().release();
                 assertMissing(asked);
             }
             Future<Bucket> asked = threads.submit(() -> buckets.recall("bucket"));
-            group.find(bucket());
-            assertThat(asked.get()).isEqualTo(bucket());
-            assertThat(buckets.recall("bucket")).isEqualTo(bucket());
-            assertThat(group.questions).isEmpty();
+            Bucket bucket = createBucket();
+            questions.take().release();
+            assertThat(asked.get()).isEqualTo(bucket);
+            assertThat(buckets.recall("bucket")).isEqualTo(bucket);
+            assertThat(questions.size()).isZero();
         }
     }
 }

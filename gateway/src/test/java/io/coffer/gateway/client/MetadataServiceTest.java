@@ -8,34 +8,36 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.RequestId;
+import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.Bucket;
 import io.coffer.common.metadata.BucketCommand;
 import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.ObjectAttributes;
 import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemCommand;
 import io.coffer.common.metadata.SystemQuery;
 import io.coffer.common.metadata.Versioning;
+import io.coffer.common.time.WallClock;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.MemoryMetadata;
+import io.coffer.metaserver.memory.MetadataCall;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class MetadataServiceTest {
-    private final Scripted client = new Scripted();
+
+    @AutoClose
+    private final MemoryMetadata client = new MemoryMetadata(WallClock.SYSTEM);
+
     private final Random random = new Random(1);
 
     /** With a deadline that no busy machine reaches. */
@@ -47,50 +49,46 @@ class MetadataServiceTest {
 
     @Test
     void aCommandThatFoundNoLeaderIsRepeatedUnderTheSameRequestId() throws Exception {
-        client.answers.add(new MetadataUnavailableException("no leader", null));
-        client.answers.add(new MetadataUnavailableException("no leader", null));
-        client.answers.add(Reply.DONE);
-        service.tell(new SystemCommand.DeleteAccessKey("k"));
-        assertThat(client.requests).hasSize(3).containsOnly(client.requests.getFirst());
+        client.intercept(Interceptor.unavailable().times(2));
+        service.tell(new SystemCommand.DeleteToken("k"));
+        assertThat(requests()).hasSize(3).containsOnly(requests().getFirst());
     }
 
     @Test
     void twoCommandsHaveTwoRequestIds() throws Exception {
-        client.answers.add(Reply.DONE);
-        client.answers.add(Reply.DONE);
-        service.tell(new SystemCommand.DeleteAccessKey("k"));
-        service.tell(new SystemCommand.DeleteAccessKey("k"));
-        assertThat(client.requests).doesNotHaveDuplicates();
+        service.tell(new SystemCommand.DeleteToken("k"));
+        service.tell(new SystemCommand.DeleteToken("k"));
+        assertThat(requests()).doesNotHaveDuplicates();
     }
 
     @Test
     void withoutALeaderTheAnswerIs503InsideTheDeadline() {
-        client.fallback = new MetadataUnavailableException("no leader", null);
-        assertThatThrownBy(() -> hasty.tell(new SystemCommand.DeleteAccessKey("k")))
+        client.intercept(Interceptor.failing(new MetadataUnavailableException("no leader", null)));
+        assertThatThrownBy(() -> hasty.tell(new SystemCommand.DeleteToken("k")))
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SERVICE_UNAVAILABLE));
     }
 
     @Test
     void overloadIsAnswered503SlowDownLongBeforeTheDeadline() {
-        client.fallback = MetadataUnavailableException.overloaded("too many");
-        assertThatThrownBy(() -> service.tell(new SystemCommand.DeleteAccessKey("k")))
+        client.intercept(Interceptor.failing(MetadataUnavailableException.overloaded("too many")));
+        assertThatThrownBy(() -> service.tell(new SystemCommand.DeleteToken("k")))
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
-        assertThat(client.requests).hasSize(4).containsOnly(client.requests.getFirst());
+        assertThat(requests()).hasSize(4).containsOnly(requests().getFirst());
     }
 
     @Test
     void aFullDiskIsNoReasonToComeBackWhereThereIsNoOtherMetaserver() {
-        client.fallback = new RefusedException(Refusal.NO_SPACE, "5 bytes are free");
+        client.intercept(Interceptor.failing(new RefusedException(Refusal.NO_SPACE, "5 bytes are free")));
         assertThat(fullDisk()).isEqualTo(RequestError.SLOW_DOWN);
-        client.alone = true;
+        client.setOfOneProcess(true);
         assertThat(fullDisk()).isEqualTo(RequestError.INSUFFICIENT_STORAGE);
     }
 
     private RequestError fullDisk() {
         try {
-            service.tell(new SystemCommand.DeleteAccessKey("k"));
+            service.tell(new SystemCommand.DeleteToken("k"));
             throw new AssertionError("it was done");
         } catch (RefusedException e) {
             RequestException told = Refusals.toS3(e);
@@ -104,45 +102,40 @@ class MetadataServiceTest {
 
     @Test
     void overloadThatPassesIsNotSeen() throws Exception {
-        client.answers.add(MetadataUnavailableException.overloaded("too many"));
-        client.answers.add(MetadataUnavailableException.overloaded("too many"));
-        client.answers.add(Reply.DONE);
-        service.tell(new SystemCommand.DeleteAccessKey("k"));
-        assertThat(client.requests).hasSize(3);
+        client.intercept(Interceptor.failing(MetadataUnavailableException.overloaded("too many"))
+                .times(2));
+        service.tell(new SystemCommand.DeleteToken("k"));
+        assertThat(requests()).hasSize(3);
     }
 
     @Test
     void aMissingLeaderIsWaitedForLongerThanAnOverloadedOne() throws Exception {
-        for (int i = 0; i < 5; i++) {
-            client.answers.add(new MetadataUnavailableException("no leader", null));
-        }
-        client.answers.add(Reply.DONE);
-        service.tell(new SystemCommand.DeleteAccessKey("k"));
-        assertThat(client.requests).hasSize(6);
+        client.intercept(Interceptor.unavailable().times(5));
+        service.tell(new SystemCommand.DeleteToken("k"));
+        assertThat(requests()).hasSize(6);
     }
 
     @Test
     void aCallThatNeverReturnsIsGivenUpAtTheDeadline() {
-        client.silent = true;
+        client.intercept(Interceptor.silent());
         assertThatThrownBy(() -> hasty.ask(new SystemQuery.ListAccounts())).isInstanceOf(RequestException.class);
     }
 
     @Test
     void aRefusalIsNotRepeated() {
-        client.answers.add(new RefusedException(Refusal.ACCOUNT_EXISTS));
-        assertThatThrownBy(() -> service.tell(new SystemCommand.DeleteAccessKey("k")))
+        assertThatThrownBy(() -> service.tell(new SystemCommand.DeleteAccessKey("unknown")))
                 .isInstanceOf(RefusedException.class);
-        assertThat(client.requests).hasSize(1);
+        assertThat(requests()).hasSize(1);
     }
 
     @Test
     void aRepeatThatFindsNoSpaceLeavesTheFirstAttemptInDoubt() {
-        client.answers.add(new RefusedException(Refusal.NO_SPACE));
-        assertThatThrownBy(() -> service.tell(new SystemCommand.DeleteAccessKey("k")))
+        Interceptor full = Interceptor.failing(new RefusedException(Refusal.NO_SPACE));
+        client.intercept(full);
+        assertThatThrownBy(() -> service.tell(new SystemCommand.DeleteToken("k")))
                 .isInstanceOf(RefusedException.class);
-        client.answers.add(new MetadataUnavailableException("no answer in time", null));
-        client.answers.add(new RefusedException(Refusal.NO_SPACE));
-        assertThatThrownBy(() -> service.tell(new SystemCommand.DeleteAccessKey("k")))
+        client.intercept(Interceptor.unavailable().times(1).andThen(full));
+        assertThatThrownBy(() -> service.tell(new SystemCommand.DeleteToken("k")))
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
     }
@@ -163,27 +156,34 @@ class MetadataServiceTest {
                             .group())
                     .isEqualTo(new GroupId((Integer) expected.get(1)));
         }
-        client.answers.add(new Reply.UsageReply(0, 0, 0, 0, 0));
+        client.given().bucket(bucket);
         service.ask(bucket, "n", BucketQuery.GetUsage::new);
-        assertThat(client.groups).containsExactly(new GroupId(2));
+        assertThat(groups()).containsExactly(new GroupId(2));
     }
 
     @Test
     void aPartitionThatMovedIsFollowed() throws Exception {
         Bucket stale = bucket(1, partition(1, "", "", 1, 1));
-        client.answers.add(new RefusedException(Refusal.WRONG_PARTITION));
-        client.answers.add(new Reply.BucketReply(bucket(1, partition(1, "", "", 5, 2))));
-        client.answers.add(Reply.DONE);
+        client.given().bucket(bucket(1, partition(1, "", "", 5, 2)));
         service.tell(
-                stale, "k", ref -> new BucketCommand.AbortUpload(ref, "k", new io.coffer.common.id.UploadId(1, 1)));
-        assertThat(client.groups).containsExactly(new GroupId(1), GroupId.SYSTEM, new GroupId(5));
+                stale,
+                "k",
+                ref -> new BucketCommand.CreateUpload(
+                        ref,
+                        "k",
+                        new UploadId(1, 1),
+                        stale.owner(),
+                        stale.owner(),
+                        ObjectAttributes.EMPTY,
+                        null,
+                        null));
+        assertThat(groups()).containsExactly(new GroupId(1), GroupId.SYSTEM, new GroupId(5));
     }
 
     @Test
     void aBucketThatWasDeletedAndMadeAgainIsNotFollowed() {
         Bucket stale = bucket(1, partition(1, "", "", 1, 1));
-        client.answers.add(new RefusedException(Refusal.WRONG_PARTITION));
-        client.answers.add(new Reply.BucketReply(bucket(2, partition(9, "", "", 1, 1))));
+        client.given().bucket(bucket(2, partition(9, "", "", 1, 1)));
         assertThatThrownBy(() -> service.ask(stale, "k", BucketQuery.GetUsage::new))
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.NO_SUCH_BUCKET));
@@ -206,41 +206,11 @@ class MetadataServiceTest {
         return new Partition(new PartitionId(id), start, end, new GroupId(group), epoch);
     }
 
-    /** Answers what it was told to, in order. */
-    private static final class Scripted implements MetadataClient {
-        final Deque<Object> answers = new ArrayDeque<>();
-        final List<RequestId> requests = new ArrayList<>();
-        final List<GroupId> groups = new ArrayList<>();
-        Object fallback = new AssertionError("no answer left");
-        boolean silent;
-        boolean alone;
+    private List<RequestId> requests() {
+        return client.calls().stream().map(MetadataCall::request).toList();
+    }
 
-        @Override
-        public boolean isOfOneProcess() {
-            return alone;
-        }
-
-        @Override
-        public <R extends Reply> CompletableFuture<R> submit(GroupId group, RequestId request, Command<R> command) {
-            requests.add(request);
-            return answer(group);
-        }
-
-        @Override
-        public <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
-            return answer(group);
-        }
-
-        @SuppressWarnings("unchecked")
-        private <R> CompletableFuture<R> answer(GroupId group) {
-            groups.add(group);
-            if (silent) {
-                return new CompletableFuture<>();
-            }
-            Object answer = answers.isEmpty() ? fallback : answers.removeFirst();
-            return answer instanceof Throwable failure
-                    ? CompletableFuture.failedFuture(failure)
-                    : CompletableFuture.completedFuture((R) answer);
-        }
+    private List<GroupId> groups() {
+        return client.calls().stream().map(MetadataCall::group).toList();
     }
 }

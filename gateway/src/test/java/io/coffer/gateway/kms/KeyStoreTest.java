@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.KeyUsers;
 import io.coffer.common.metadata.MasterKey;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.SystemCommand;
 import io.coffer.common.metadata.wire.EncryptionCodec;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.payload.DataSeal;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.MemoryMetadata;
+import io.coffer.metaserver.memory.MetadataCall;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +25,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,12 +35,26 @@ class KeyStoreTest {
 
     private final SecureRandom secure = new SecureRandom();
     private final Random random = new Random(1);
-    private final MemoryDocuments documents = new MemoryDocuments();
+
+    @AutoClose
+    private final MemoryMetadata documents = new MemoryMetadata(() -> this.now);
+
     private final RootKey first = new LocalRootKey(ClusterKey.make(secure), secure);
     private final RootKey second = new LocalRootKey(ClusterKey.make(secure), secure);
     private long now = 1_760_000_000_000L;
     private String region = "eu-west-1";
     private final KeyStore store = store(first);
+
+    /** Somebody else changes the document just before each of the next changes. */
+    private void overtakeNextChanges(int count) {
+        Interceptor overtaking = Interceptor.before(call -> {
+            String name = ((SystemCommand.SetDocument) call.message()).name();
+            documents
+                    .given()
+                    .document(name, documents.document(name).orElseThrow().value());
+        });
+        documents.intercept(overtaking.times(count).when(MetadataCall::isCommand));
+    }
 
     private KeyStore store(RootKey... roots) {
         MetadataService metadata =
@@ -123,15 +143,17 @@ class KeyStoreTest {
     @Test
     void theStoreIsAskedOnceASecond() throws Exception {
         store.create(ACCOUNT, "k", "");
-        int before = documents.asked;
+        int before = documents.calls(Query.class).size();
         for (int i = 0; i < 10; i++) {
             store.named("alias/k");
         }
-        assertThat(documents.asked).isEqualTo(before);
+        assertThat(documents.calls(Query.class).size()).isEqualTo(before);
         now += 1000;
         store.named("alias/k");
         store.named("alias/k");
-        assertThat(documents.asked).as("the keys and their users").isEqualTo(before + 2);
+        assertThat(documents.calls(Query.class).size())
+                .as("the keys and their users")
+                .isEqualTo(before + 2);
     }
 
     @Test
@@ -147,10 +169,10 @@ class KeyStoreTest {
     @Test
     void changesOfSeveralGatewaysAllCount() throws Exception {
         store.create(ACCOUNT, "a", "");
-        documents.races = 3;
+        overtakeNextChanges(3);
         store.create(ACCOUNT, "b", "");
         assertThat(store.keys()).extracting(MasterKey::alias).containsExactly("alias/a", "alias/b");
-        documents.races = 100;
+        overtakeNextChanges(100);
         assertRefused(RequestError.SERVICE_UNAVAILABLE, () -> store.create(ACCOUNT, "c", ""));
     }
 
@@ -223,7 +245,7 @@ class KeyStoreTest {
     @Test
     void aKeyFromBeforeServesEverybodyUntilItsOwnerSaysOtherwise() throws Exception {
         MasterKey key = store.create(ACCOUNT, "k", "");
-        documents.forget("key-users");
+        documents.given().noDocument("key-users");
         KeyStore later = store(first);
         assertThat(later.named("alias/k").serves(null)).isTrue();
         later.rotate(key.id());
@@ -236,7 +258,8 @@ class KeyStoreTest {
     @Test
     void whoMayUseAKeyOutlivesChangesByVersionsThatKnowNoUsers() throws Exception {
         store.create(ACCOUNT, "k", "");
-        assertThat(EncryptionCodec.decodeKeys(documents.value("key-store")))
+        assertThat(EncryptionCodec.decodeKeys(
+                        documents.document("key-store").orElseThrow().value()))
                 .allMatch(key -> key.users().equals(KeyUsers.ANYBODY));
         assertThat(store.keys()).allMatch(key -> key.users().equals(KeyUsers.OWNER));
     }

@@ -7,60 +7,30 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
-import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketQuery;
 import io.coffer.common.metadata.BucketSettings;
-import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.Query;
-import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.Reply.Entry;
-import io.coffer.common.metadata.SystemQuery;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class BucketListerTest {
     private static final GroupId OLD = new GroupId(1);
     private static final GroupId NEW = new GroupId(2);
 
-    private final Groups groups = new Groups();
+    @AutoClose
+    private final MemoryMetadata groups = new MemoryMetadata(() -> 0);
+
     private final BucketLister lister = new BucketLister(new MetadataService(
             groups, () -> Instant.ofEpochMilli(0), () -> new SplittableRandom(1), Duration.ofSeconds(1)));
-
-    /** The bucket's partition has moved to another group. */
-    private static final class Groups implements MetadataClient {
-        Bucket bucket = bucket(1, NEW);
-
-        @Override
-        public <R extends Reply> CompletableFuture<R> submit(GroupId g, RequestId request, Command<R> command) {
-            throw new AssertionError("nothing is changed");
-        }
-
-        @Override
-        @SuppressWarnings("unchecked")
-        public <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
-            if (query instanceof SystemQuery.GetBucket) {
-                return CompletableFuture.completedFuture((R) new Reply.BucketReply(bucket));
-            }
-            if (!group.equals(NEW)) {
-                return CompletableFuture.failedFuture(new RefusedException(Refusal.WRONG_PARTITION));
-            }
-            assertThat(query).isInstanceOf(BucketQuery.ListObjects.class);
-            return CompletableFuture.completedFuture(
-                    (R) new Reply.ObjectsPage(List.of(new Entry.CommonPrefix<>("a/")), false, "a/"));
-        }
-    }
 
     private static Bucket bucket(long id, GroupId group) {
         return new Bucket(
@@ -77,13 +47,15 @@ class BucketListerTest {
 
     @Test
     void aPartitionThatHasMovedIsFollowed() throws RequestException {
+        groups.given().object(groups.given().bucket(bucket(1, NEW)), "a/key", 1);
+
         assertThat(lister.objects(bucket(1, OLD), "", "/", "", 10).entries())
                 .containsExactly(new Entry.CommonPrefix<>("a/"));
     }
 
     @Test
     void anotherBucketOfTheSameNameIsNotListedInItsPlace() {
-        groups.bucket = bucket(2, NEW);
+        groups.given().bucket(bucket(2, NEW));
         for (int limit : new int[] {0, 10}) {
             assertThatThrownBy(() -> lister.objects(bucket(1, OLD), "", "/", "", limit))
                     .isInstanceOfSatisfying(

@@ -1,8 +1,5 @@
 package io.coffer.gateway.object;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
@@ -14,27 +11,22 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.PartitionId;
-import io.coffer.common.id.RequestId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.DataRun;
 import io.coffer.common.metadata.ExtentSlice;
-import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.ObjectAttributes;
 import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.Partition;
 import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemCommand.MarkBehind;
-import io.coffer.common.metadata.SystemCommand.MissedWrite;
-import io.coffer.common.metadata.SystemQuery;
 import io.coffer.common.metadata.Versioning;
 import io.coffer.common.time.Ticker;
+import io.coffer.common.time.WallClock;
 import io.coffer.gateway.client.ClusterMapCache;
 import io.coffer.gateway.client.DegradedWrites;
 import io.coffer.gateway.client.MemberHealth;
@@ -47,6 +39,7 @@ import io.coffer.gateway.payload.DataSeal;
 import io.coffer.gateway.payload.ObjectBody;
 import io.coffer.gateway.payload.WrappingKey;
 import io.coffer.gateway.s3.operation.S3Response;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -58,10 +51,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 
 /** Objects written to and read from disks in memory, each of which can be made to fail. */
 abstract class ObjectDataFixture {
@@ -70,13 +63,14 @@ abstract class ObjectDataFixture {
 
     final Random random = new Random(7);
     final MemoryChunkStore store = new MemoryChunkStore();
-    final List<Disk> disks = new ArrayList<>();
-    final List<Volume> volumes = new ArrayList<>();
+
+    @AutoClose
+    final MemoryMetadata group = new MemoryMetadata(WallClock.SYSTEM);
+
     final List<String> repairs = new ArrayList<>();
-    final List<String> behind = new ArrayList<>();
     final BufferPool buffers = BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 4);
     final MetadataService metadata =
-            new MetadataService(new MapOnly(), InstantSource.system(), () -> random, Duration.ofSeconds(1));
+            new MetadataService(group, InstantSource.system(), () -> random, Duration.ofSeconds(1));
     final ClusterMapCache maps = new ClusterMapCache(metadata, InstantSource.system());
     final MemberHealth health = new MemberHealth(Ticker.SYSTEM);
     final ChunkPlaces places = new ChunkPlaces(
@@ -221,20 +215,22 @@ abstract class ObjectDataFixture {
     }
 
     Volume volume(int copies, int newDisks) {
+        group.given().node(new Node(NODE, "s/r/n", ""));
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < newDisks; i++) {
-            DiskId id = new DiskId(new UUID(2, disks.size()));
-            disks.add(new Disk(id, NODE, "/d" + disks.size(), Disk.State.HEALTHY, 1 << 30, 1 << 30));
+            DiskId id = new DiskId(new UUID(2, group.map().disks().size()));
+            group.given()
+                    .disk(new Disk(id, NODE, "/d" + group.map().disks().size(), Disk.State.HEALTHY, 1 << 30, 1 << 30));
             members.add(new Member(NODE, id));
         }
         Volume volume = new Volume(
-                new VolumeId(disks.size()),
+                new VolumeId(group.map().disks().size()),
                 1,
                 "default",
                 new ProtectionScheme.Replicated(copies),
                 Volume.State.OPEN,
                 members);
-        volumes.add(volume);
+        group.given().volume(volume);
         try {
             maps.refresh();
         } catch (RequestException e) {
@@ -289,23 +285,11 @@ abstract class ObjectDataFixture {
         };
     }
 
-    /** A metadata client that knows the cluster map only, and who is behind. */
-    private final class MapOnly implements MetadataClient {
-        @Override
-        @SuppressWarnings("unchecked")
-        public <R extends Reply> CompletableFuture<R> submit(GroupId group, RequestId request, Command<R> command) {
-            for (MissedWrite missed : ((MarkBehind) command).missed()) {
-                behind.add(missed.volume().value() + "/" + missed.index());
-            }
-            return CompletableFuture.completedFuture((R) new Reply.BehindReply(List.of()));
-        }
-
-        @Override
-        @SuppressWarnings("unchecked")
-        public <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
-            assertThat(query).isInstanceOf(SystemQuery.GetClusterMap.class);
-            ClusterMap map = ClusterMap.of(disks.size() + 1L, List.of(new Node(NODE, "s/r/n", "")), disks, volumes);
-            return CompletableFuture.completedFuture((R) new Reply.ClusterMapReply(map));
-        }
+    /** The members that writers have reported as behind, each as volume/index. */
+    List<String> behind() {
+        return group.calls(MarkBehind.class).stream()
+                .flatMap(mark -> mark.missed().stream())
+                .map(missed -> missed.volume().value() + "/" + missed.index())
+                .toList();
     }
 }

@@ -151,12 +151,12 @@ class ObjectDataTest extends ObjectDataFixture {
             store.faults.put(volume.members().get(1).disk(), Set.of(fault));
             byte[] bytes = bytes(200_000);
             List<ExtentSlice> slices = write(bytes, new ByteArrayOutputStream());
-            assertThat(behind).containsExactly(volume.id().value() + "/1");
+            assertThat(behind()).containsExactly(volume.id().value() + "/1");
             for (int turn = 0; turn < 3; turn++) {
                 assertThat(read(slices, 0, bytes.length)).isEqualTo(bytes);
             }
-            behind.clear();
-            volumes.clear();
+            group.forgetCalls();
+            group.given().noVolumes();
         }
     }
 

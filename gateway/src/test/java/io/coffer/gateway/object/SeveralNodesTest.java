@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.chunk.ChunkAddress;
-import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
@@ -16,22 +15,19 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.PartitionId;
-import io.coffer.common.id.RequestId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.ExtentSlice;
-import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Partition;
 import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.Query;
-import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.SystemCommand;
 import io.coffer.common.metadata.SystemCommand.MarkBehind;
 import io.coffer.common.metadata.SystemCommand.MissedWrite;
 import io.coffer.common.metadata.Versioning;
 import io.coffer.common.time.Ticker;
+import io.coffer.common.time.WallClock;
 import io.coffer.gateway.client.ClusterMapCache;
 import io.coffer.gateway.client.DegradedWrites;
 import io.coffer.gateway.client.MemberHealth;
@@ -39,20 +35,22 @@ import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.payload.ObjectBody;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.MemoryMetadata;
+import io.coffer.metaserver.memory.MetadataCall;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** What writers and readers do when one of several nodes fails, hangs or has moved. */
@@ -62,14 +60,13 @@ class SeveralNodesTest {
 
     private final Random random = new Random(7);
     private final MemoryChunkStore store = new MemoryChunkStore();
-    private final List<Node> nodes = new ArrayList<>();
-    private final List<Disk> disks = new ArrayList<>();
-    private final List<Volume> volumes = new ArrayList<>();
-    private final List<MissedWrite> behind = new ArrayList<>();
-    private final Set<VolumeId> stale = new HashSet<>();
+
+    @AutoClose
+    private final MemoryMetadata group = new MemoryMetadata(WallClock.SYSTEM);
+
     private final BufferPool buffers = BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 4);
     private final MetadataService metadata =
-            new MetadataService(new Metadata(), InstantSource.system(), () -> random, Duration.ofSeconds(1));
+            new MetadataService(group, InstantSource.system(), () -> random, Duration.ofSeconds(1));
     private final ClusterMapCache maps = new ClusterMapCache(metadata, InstantSource.system());
     private final MemberHealth health = new MemberHealth(Ticker.SYSTEM);
     private final ChunkPlaces places = new ChunkPlaces(
@@ -91,21 +88,21 @@ class SeveralNodesTest {
     private Volume volume() {
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            int number = nodes.size();
+            int number = group.map().nodes().size();
             NodeId node = new NodeId(new UUID(1, number));
             DiskId disk = new DiskId(new UUID(2, number));
-            nodes.add(new Node(node, "s/r/" + number, "host:" + number));
-            disks.add(new Disk(disk, node, "/d", Disk.State.HEALTHY, 1 << 30, 1 << 30));
+            group.given().node(new Node(node, "s/r/" + number, "host:" + number));
+            group.given().disk(new Disk(disk, node, "/d", Disk.State.HEALTHY, 1 << 30, 1 << 30));
             members.add(new Member(node, disk));
         }
         Volume volume = new Volume(
-                new VolumeId(volumes.size() + 1),
+                new VolumeId(group.map().volumes().size() + 1),
                 1,
                 "p",
                 new ProtectionScheme.Replicated(3),
                 Volume.State.OPEN,
                 members);
-        volumes.add(volume);
+        group.given().volume(volume);
         return volume;
     }
 
@@ -201,10 +198,10 @@ class SeveralNodesTest {
                     .as("after %s", fault)
                     .isNotEqualTo(left.getFirst().id());
             assertRead(slices, bytes);
-            assertThat(behind).isEmpty();
+            assertThat(behind()).isEmpty();
             assertThat(store.chunks()).as("nothing stays in the other volume").isEqualTo(3);
             store.clear();
-            volumes.clear();
+            group.given().noVolumes();
         }
     }
 
@@ -214,7 +211,7 @@ class SeveralNodesTest {
         maps.refresh();
         byte[] bytes = bytes(SHORT);
         List<ExtentSlice> slices = write(bytes, () -> fault(only, 1, MemoryChunkStore.Fault.UNAVAILABLE));
-        assertThat(behind)
+        assertThat(behind())
                 .containsExactly(new MissedWrite(
                         only.id(), 1, 1, slices.getFirst().extent().birthMillis()));
         assertRead(slices, bytes);
@@ -232,7 +229,7 @@ class SeveralNodesTest {
         });
         // In the middle of the second extent, both volumes lose a member: it goes on in its own, and so does the third.
         assertThat(slices).hasSize(3);
-        assertThat(behind).isNotEmpty();
+        assertThat(behind()).isNotEmpty();
         assertRead(slices, bytes);
     }
 
@@ -240,7 +237,12 @@ class SeveralNodesTest {
     void aWriteToMembersThatHaveChangedIsMadeAgain() throws Exception {
         Volume only = volume();
         maps.refresh();
-        stale.add(only.id());
+        // The volume goes on to another epoch whenever the writer is about to report the missing member.
+        group.intercept(Interceptor.before(call -> {
+                    Volume now = group.map().volumes().get(only.id());
+                    group.tell(new SystemCommand.UpdateVolume(now, now.epoch()));
+                })
+                .when(MetadataCall::isCommand));
         assertThatThrownBy(() -> write(bytes(SHORT), () -> fault(only, 1, MemoryChunkStore.Fault.UNAVAILABLE)))
                 .as("nowhere else to go")
                 .isInstanceOfSatisfying(
@@ -328,7 +330,7 @@ class SeveralNodesTest {
         byte[] bytes = bytes(SHORT);
         List<ExtentSlice> slices = write(bytes, () -> {});
         Volume elsewhere = volume();
-        volumes.removeLast();
+        group.given().noVolumes();
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             Member fresh = elsewhere.members().get(i);
@@ -339,25 +341,14 @@ class SeveralNodesTest {
                     only.members().get(i).place(),
                     true));
         }
-        volumes.set(0, new Volume(only.id(), 2, "p", only.scheme(), only.state(), members));
+        group.given().volume(new Volume(only.id(), 2, "p", only.scheme(), only.state(), members));
         maps.refresh();
         assertRead(slices, bytes);
     }
 
-    /** A metadata client that knows the cluster map, and who is behind. */
-    private final class Metadata implements MetadataClient {
-        @Override
-        @SuppressWarnings("unchecked")
-        public <R extends Reply> CompletableFuture<R> submit(GroupId group, RequestId request, Command<R> command) {
-            behind.addAll(((MarkBehind) command).missed());
-            return CompletableFuture.completedFuture((R) new Reply.BehindReply(List.copyOf(stale)));
-        }
-
-        @Override
-        @SuppressWarnings("unchecked")
-        public <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
-            ClusterMap map = ClusterMap.of(disks.size() + 1L, nodes, disks, volumes);
-            return CompletableFuture.completedFuture((R) new Reply.ClusterMapReply(map));
-        }
+    private List<MissedWrite> behind() {
+        return group.calls(MarkBehind.class).stream()
+                .flatMap(mark -> mark.missed().stream())
+                .toList();
     }
 }

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.BucketQuery;
 import io.coffer.common.metadata.Encryption;
 import io.coffer.common.metadata.GroupRewrap;
 import io.coffer.common.metadata.KeyRewrap;
 import io.coffer.common.metadata.MasterKey;
 import io.coffer.common.metadata.Seal;
 import io.coffer.common.metadata.SealTable;
+import io.coffer.common.metadata.wire.RewrapCodec;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.time.WallClock;
 import io.coffer.gateway.client.ClusterMapCache;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.kms.KeyStore;
@@ -20,8 +23,9 @@ import io.coffer.gateway.kms.LocalRootKey;
 import io.coffer.gateway.kms.RootKeys;
 import io.coffer.gateway.payload.BodySealer;
 import io.coffer.gateway.payload.WrappingKey;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -32,7 +36,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class RewrapperTest {
@@ -41,7 +47,11 @@ class RewrapperTest {
 
     private final SecureRandom secure = new SecureRandom();
     private final Random random = new Random(1);
-    private final MemoryGroups groups = new MemoryGroups();
+
+    @AutoClose
+    private final MemoryMetadata groups = new MemoryMetadata(WallClock.SYSTEM);
+
+    private final SealedBucket bucket = new SealedBucket(groups);
     private final InstantSource clock = InstantSource.system();
     private final MetadataService metadata = new MetadataService(groups, clock, () -> random, Duration.ofSeconds(1));
     private final KeyStore keys = new KeyStore(
@@ -74,6 +84,25 @@ class RewrapperTest {
         return new Encryption(Encryption.Method.MANAGED_KEY, key.arn(), context, false, ByteBuffer.allocate(0));
     }
 
+    private List<KeyRewrap> storedRewraps() {
+        return groups.document("key-rewraps")
+                .map(document -> RewrapCodec.decode(document.value()))
+                .orElse(List.of());
+    }
+
+    /** Changes the document as another gateway would. */
+    private void storeRewraps(List<KeyRewrap> all) {
+        groups.given().document("key-rewraps", RewrapCodec.encode(all));
+    }
+
+    private void beforeEachSearch(Consumer<SealTable> action) {
+        groups.intercept(Interceptor.before(call -> {
+            if (call.message() instanceof BucketQuery.FindSeals find) {
+                action.accept(find.table());
+            }
+        }));
+    }
+
     private Rewrapper start() {
         return Rewrapper.start(
                 parts,
@@ -85,26 +114,29 @@ class RewrapperTest {
     private KeyRewrap await(KeyRewrap.State state) {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
-                .until(() -> groups.rewraps().stream().anyMatch(rewrap -> rewrap.state() == state));
-        return groups.rewraps().getFirst();
+                .until(() -> storedRewraps().stream().anyMatch(rewrap -> rewrap.state() == state));
+        return storedRewraps().getFirst();
     }
 
     private void assertAllOpenWith(int version) {
-        assertThat(groups.seals())
+        assertThat(bucket.seals(key.id()))
+                .isNotEmpty()
                 .allSatisfy(seal -> assertThat(seal.wrapper()).isEqualTo(new Seal.Wrapper(key.id(), version)));
     }
 
     @Test
     void everythingThatIsFoundIsWrappedAnewInTheContextOfItsObject() throws Exception {
-        groups.put(SealTable.OBJECTS, "plain", seal(""), in(""));
-        groups.put(SealTable.VERSIONS, "context", seal(CONTEXT), in(CONTEXT));
-        groups.put(SealTable.PARTS, "u1/1", seal(""), null);
-        groups.put(SealTable.PIECES, "p/1", seal(""), null);
+        bucket.put("plain", seal(""), in(""));
+        bucket.put("context", seal(CONTEXT), in(CONTEXT));
+        bucket.cover("context");
+        bucket.upload("u1", in(""), seal(""));
+        bucket.put("grown", seal(""), in(""));
+        bucket.append("grown", seal(""), in(""));
         // Parts say nothing of their context: what they belong to does.
-        groups.put(SealTable.PARTS, "u2/1", seal(CONTEXT), null);
-        groups.put(SealTable.PARTS, "u2/2", seal(CONTEXT), null);
-        groups.put(SealTable.UPLOADS, "u2/", Seal.NONE, in(CONTEXT));
-        int seals = groups.seals().size();
+        bucket.upload("u2", in(CONTEXT), seal(CONTEXT), seal(CONTEXT));
+        assertThat(List.of(SealTable.OBJECTS, SealTable.VERSIONS, SealTable.PARTS, SealTable.PIECES))
+                .noneMatch(table -> bucket.rows(key.id(), table).isEmpty());
+        int seals = bucket.seals(key.id()).size();
         keys.rotate(key.id());
         rewraps.begin(key.id());
         try (Rewrapper rewrapper = start()) {
@@ -121,19 +153,19 @@ class RewrapperTest {
 
     @Test
     void whatMovesPastItIsFoundByAnotherPass() throws Exception {
-        groups.put(SealTable.OBJECTS, "k", seal(""), in(""));
+        bucket.put("k", seal(""), in(""));
         keys.rotate(key.id());
         rewraps.begin(key.id());
         AtomicInteger questions = new AtomicInteger();
         // Always in the table that isn't asked for, until it has had enough of that.
-        groups.meanwhile = table -> {
+        beforeEachSearch(table -> {
             boolean hides = questions.incrementAndGet() < 50;
             if (hides && table == SealTable.OBJECTS) {
-                groups.move("k", SealTable.OBJECTS, SealTable.VERSIONS);
+                bucket.cover("k");
             } else if (hides && table == SealTable.VERSIONS) {
-                groups.move("k", SealTable.VERSIONS, SealTable.OBJECTS);
+                bucket.uncover("k");
             }
-        };
+        });
         try (Rewrapper rewrapper = start()) {
             assertThat(rewrapper).isNotNull();
             await(KeyRewrap.State.DONE);
@@ -144,7 +176,7 @@ class RewrapperTest {
 
     @Test
     void aDisabledKeyEndsItInAStateThatSaysSo() throws Exception {
-        groups.put(SealTable.OBJECTS, "k", seal(""), in(""));
+        bucket.put("k", seal(""), in(""));
         keys.rotate(key.id());
         rewraps.begin(key.id());
         keys.setEnabled(key.id(), false);
@@ -165,10 +197,10 @@ class RewrapperTest {
 
     @Test
     void whatAnotherDoesIsLeftToItAsLongAsItIsAlive() throws Exception {
-        groups.put(SealTable.OBJECTS, "k", seal(""), in(""));
+        bucket.put("k", seal(""), in(""));
         keys.rotate(key.id());
         KeyRewrap begun = rewraps.begin(key.id()).beat(OTHER, 0);
-        groups.setRewraps(List.of(begun));
+        storeRewraps(List.of(begun));
         AtomicInteger looked = new AtomicInteger();
         try (Rewrapper rewrapper = start()) {
             assertThat(rewrapper).isNotNull();
@@ -177,10 +209,10 @@ class RewrapperTest {
                 look(looked);
                 nanos.addAndGet(Limits.LEASE.toNanos() - 1);
                 beaten = beaten.beat(OTHER, 0);
-                groups.setRewraps(List.of(beaten));
+                storeRewraps(List.of(beaten));
             }
             look(looked);
-            assertThat(groups.rewraps()).containsExactly(beaten);
+            assertThat(storedRewraps()).containsExactly(beaten);
             nanos.addAndGet(Limits.LEASE.toNanos() + 1);
             asked.release();
             assertThat(await(KeyRewrap.State.DONE).driver()).isEqualTo(new UUID(1, 1));
@@ -197,34 +229,36 @@ class RewrapperTest {
 
     @Test
     void oneThatIsBegunAnewElsewhereIsGivenUp() throws Exception {
-        groups.put(SealTable.OBJECTS, "k", seal(""), in(""));
+        bucket.put("k", seal(""), in(""));
         keys.rotate(key.id());
         KeyRewrap begun = rewraps.begin(key.id());
         KeyRewrap others = begun.beat(OTHER, 0).beat(OTHER, 0);
         AtomicInteger questions = new AtomicInteger();
-        groups.meanwhile = table -> {
+        beforeEachSearch(table -> {
             if (questions.incrementAndGet() == 3) {
-                groups.setRewraps(List.of(others));
+                storeRewraps(List.of(others));
             }
-        };
+        });
         try (Rewrapper rewrapper = start()) {
             assertThat(rewrapper).isNotNull();
             Awaitility.await().until(() -> questions.get() >= 3 && asked.hasQueuedThreads());
-            assertThat(groups.rewraps()).containsExactly(others);
+            assertThat(storedRewraps()).containsExactly(others);
         }
     }
 
     @Test
     void itGoesOnWhereItWas() throws Exception {
         for (int i = 0; i < 10; i++) {
-            groups.put(SealTable.OBJECTS, "k" + i, seal(""), in(""));
+            bucket.put("k" + i, seal(""), in(""));
         }
         keys.rotate(key.id());
         KeyRewrap begun = rewraps.begin(key.id());
         GroupRewrap half = GroupRewrap.none(GroupId.ONLY_BUCKETS)
                 .nextPass(0)
-                .at(SealTable.OBJECTS, StandardCharsets.UTF_8.encode("k4"));
-        groups.setRewraps(List.of(begun.withGroups(List.of(half)).beat(new UUID(1, 1), 0)));
+                .at(
+                        SealTable.OBJECTS,
+                        bucket.rows(key.id(), SealTable.OBJECTS).get(4).row());
+        storeRewraps(List.of(begun.withGroups(List.of(half)).beat(new UUID(1, 1), 0)));
         try (Rewrapper rewrapper = start()) {
             assertThat(rewrapper).isNotNull();
             KeyRewrap done = await(KeyRewrap.State.DONE);
@@ -250,7 +284,7 @@ class RewrapperTest {
         assertThat(rewraps.begin(key.id())).isEqualTo(first);
         keys.rotate(key.id());
         assertThat(rewraps.begin(key.id()).below()).isEqualTo(3);
-        assertThat(groups.rewraps()).hasSize(1);
+        assertThat(storedRewraps()).hasSize(1);
         WrappingKey newest = keys.newest(key.id(), "");
         assertThat(newest.name().version()).isEqualTo(3);
     }

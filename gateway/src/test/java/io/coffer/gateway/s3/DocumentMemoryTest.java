@@ -26,13 +26,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** What documents of requests take of the heap, and when. */
 final class DocumentMemoryTest {
     private static final int LONGEST = 8 << 20;
 
+    @AutoClose
     private final PipelineFixture fixture = new PipelineFixture();
+
     private Runnable withTheDocument = () -> {};
     private final S3Service service = fixture.service(List.of(
             new PipelineFixture.Spy(new OperationSpec(

@@ -18,6 +18,7 @@ import io.coffer.gateway.s3.operation.S3Response;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,7 +28,9 @@ final class FormIntoNewBucketTest {
             {"Statement":[{"Effect":"Allow","Principal":"*","Action":"s3:PutObject","Resource":"arn:aws:s3:::mine/*"}]}
             """;
 
+    @AutoClose
     private final PipelineFixture fixture = new PipelineFixture();
+
     private final PipelineFixture.Spy get = new PipelineFixture.Spy(new OperationSpec(
             "GetObject", Route.of("GET", Route.Kind.OBJECT), Set.of("s3:GetObject"), BodyPolicy.NONE));
 
@@ -58,7 +61,7 @@ final class FormIntoNewBucketTest {
         FakeExchange seen = signed(mine(), "GET", "/mine/k");
         service.handle(seen);
         assertThat(seen.status()).isEqualTo(200);
-        fixture.group.put("mine", 3, AuthFixture.ACCOUNT.id());
+        fixture.putBucket("mine", 3, AuthFixture.ACCOUNT.id());
 
         byte[] form =
                 new FormText().field("key", "k").file("f", new byte[length]).bytes();

@@ -15,11 +15,14 @@ import io.coffer.gateway.s3.operation.Route;
 import io.coffer.gateway.s3.operation.Route.Kind;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** What headers mean that are empty, missing, or about a body that isn't there. */
 final class GivenHeadersTest {
+    @AutoClose
     private final PipelineFixture fixture = new PipelineFixture();
+
     private final PipelineFixture.Spy get = new PipelineFixture.Spy(
             new OperationSpec("GetObject", Route.of("GET", Kind.OBJECT), Set.of("s3:GetObject"), BodyPolicy.NONE));
     private final PipelineFixture.Spy head = new PipelineFixture.Spy(

@@ -1,18 +1,11 @@
 package io.coffer.gateway.s3;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
-import io.coffer.common.id.GroupId;
-import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.Account;
 import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.MetadataClient;
-import io.coffer.common.metadata.Query;
-import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemQuery;
 import io.coffer.common.metadata.Versioning;
 import io.coffer.gateway.access.acl.AclMode;
 import io.coffer.gateway.auth.AuthFixture;
@@ -33,26 +26,24 @@ import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.S3Response;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
 
 /** A pipeline over operations that only remember they were reached, with two accounts and their buckets. */
-final class PipelineFixture {
+final class PipelineFixture implements AutoCloseable {
     static final long NOW = AuthFixture.NOW;
     static final Account OTHER =
             new Account(new AccountId("000000000002"), "e".repeat(64), "other", "", false, true, 0);
     static final String OTHER_KEY = "OTHERKEY";
     static final String OTHER_SECRET = "other-secret";
 
-    final Buckets group = new Buckets();
+    final MemoryMetadata group = new MemoryMetadata(() -> NOW);
     final List<RequestObserver.Answered> observed = new ArrayList<>();
     long nowMillis = NOW;
     S3Settings settings = S3Settings.DEFAULT.withBaseDomains(List.of("s3.example.com"));
@@ -60,44 +51,29 @@ final class PipelineFixture {
     AuthSettings auth = AuthSettings.DEFAULT.withSigV2(SigV2.TRUE);
 
     PipelineFixture() {
-        group.put("mine", 1, AuthFixture.ACCOUNT.id());
-        group.put("theirs", 2, OTHER.id());
+        putBucket("mine", 1, AuthFixture.ACCOUNT.id());
+        putBucket("theirs", 2, OTHER.id());
     }
 
-    /** A system group that knows buckets. */
-    static final class Buckets implements MetadataClient {
-        private final Map<String, Bucket> buckets = new HashMap<>();
-        int asked;
+    /** Makes a bucket, in the place of any other of that name. */
+    void putBucket(String name, long id, AccountId owner) {
+        group.given()
+                .unopenedBucket(new Bucket(
+                        new BucketId(id),
+                        name,
+                        owner,
+                        "us-east-1",
+                        0,
+                        Bucket.State.ACTIVE,
+                        Versioning.UNVERSIONED,
+                        "",
+                        List.of()));
+    }
 
-        void put(String name, long id, AccountId owner) {
-            buckets.put(
-                    name,
-                    new Bucket(
-                            new BucketId(id),
-                            name,
-                            owner,
-                            "us-east-1",
-                            0,
-                            Bucket.State.ACTIVE,
-                            Versioning.UNVERSIONED,
-                            "",
-                            List.of()));
-        }
-
-        @Override
-        public <R extends Reply> CompletableFuture<R> submit(GroupId g, RequestId request, Command<R> command) {
-            throw new AssertionError("the pipeline changes nothing");
-        }
-
-        @Override
-        @SuppressWarnings("unchecked")
-        public <R extends Reply> CompletableFuture<R> query(GroupId g, Query<R> query) {
-            asked++;
-            Bucket bucket = buckets.get(((SystemQuery.GetBucket) query).foldedName());
-            return bucket == null
-                    ? CompletableFuture.failedFuture(new RefusedException(Refusal.NO_SUCH_BUCKET))
-                    : CompletableFuture.completedFuture((R) new Reply.BucketReply(bucket));
-        }
+    @Override
+    public void close() {
+        group.close();
+        assertThat(group.commands()).as("the pipeline changes nothing").isEmpty();
     }
 
     /** An operation that remembers its requests. */

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +31,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The pipeline behind the real server: what the two promise each other. */
 final class S3OverHttpTest {
+    @AutoClose
     private final PipelineFixture fixture = new PipelineFixture();
+
     private final PipelineFixture.Spy get = new PipelineFixture.Spy(new OperationSpec(
             "GetObject", Route.of("GET", Route.Kind.OBJECT), Set.of("s3:GetObject"), BodyPolicy.NONE));
     private final PipelineFixture.Spy put = new PipelineFixture.Spy(new OperationSpec(

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Random request lines and headers, signed and not: each is answered, none with a fault of ours, and no secret is told. */
@@ -103,13 +104,16 @@ final class S3ServiceSeededTest {
 
     private final long seed = Long.getLong("seed", System.nanoTime());
     private final SplittableRandom random = new SplittableRandom(seed);
-    private final S3Service service = new PipelineFixture()
-            .service(List.of(
-                    spy("GetObject", Route.of("GET", Route.Kind.OBJECT), BodyPolicy.NONE),
-                    spy("HeadObject", Route.of("HEAD", Route.Kind.OBJECT), BodyPolicy.NONE),
-                    spy("PutObject", Route.of("PUT", Route.Kind.OBJECT), BodyPolicy.DATA),
-                    spy("ListObjects", Route.of("GET", Route.Kind.BUCKET), BodyPolicy.NONE),
-                    spy("DeleteObjects", Route.of("POST", Route.Kind.BUCKET, "delete"), BodyPolicy.document(1 << 20))));
+
+    @AutoClose
+    private final PipelineFixture fixture = new PipelineFixture();
+
+    private final S3Service service = fixture.service(List.of(
+            spy("GetObject", Route.of("GET", Route.Kind.OBJECT), BodyPolicy.NONE),
+            spy("HeadObject", Route.of("HEAD", Route.Kind.OBJECT), BodyPolicy.NONE),
+            spy("PutObject", Route.of("PUT", Route.Kind.OBJECT), BodyPolicy.DATA),
+            spy("ListObjects", Route.of("GET", Route.Kind.BUCKET), BodyPolicy.NONE),
+            spy("DeleteObjects", Route.of("POST", Route.Kind.BUCKET, "delete"), BodyPolicy.document(1 << 20))));
 
     private static PipelineFixture.Spy spy(String name, Route route, BodyPolicy body) {
         return new PipelineFixture.Spy(new OperationSpec(name, route, Set.of("s3:" + name), body));

@@ -36,10 +36,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 final class S3ServiceTest {
+    @AutoClose
     private final PipelineFixture fixture = new PipelineFixture();
+
     private final Scripted get =
             new Scripted("GetObject", Route.of("GET", Kind.OBJECT), "s3:GetObject", BodyPolicy.NONE);
     private final Scripted head =
@@ -438,20 +441,20 @@ final class S3ServiceTest {
             }
             return S3Response.empty(200, Headers.EMPTY);
         };
-        fixture.group.put("mine", 3, AuthFixture.ACCOUNT.id());
+        fixture.putBucket("mine", 3, AuthFixture.ACCOUNT.id());
         assertThat(run(service, signed(mine(), "GET", "/mine/k")).status()).isEqualTo(200);
 
-        fixture.group.put("mine", 1, AuthFixture.ACCOUNT.id());
+        fixture.putBucket("mine", 1, AuthFixture.ACCOUNT.id());
         fixture.nowMillis += 1000;
         assertError(run(service, signed(mine(), "GET", "/mine/k")), RequestError.NO_SUCH_BUCKET);
-        fixture.group.put("mine", 4, PipelineFixture.OTHER.id());
+        fixture.putBucket("mine", 4, PipelineFixture.OTHER.id());
         assertError(run(service, signed(mine(), "GET", "/mine/k")), RequestError.ACCESS_DENIED);
     }
 
     /** Writes to a bucket that has been made anew since this gateway saw it; the operation notices when it has read the body. */
     private FakeExchange writeIntoNewBucket(byte[] body, List<byte[]> stored) {
         S3Service service = service();
-        fixture.group.put("mine", 1, AuthFixture.ACCOUNT.id());
+        fixture.putBucket("mine", 1, AuthFixture.ACCOUNT.id());
         assertThat(run(service, signed(mine(), "GET", "/mine/k")).status()).isEqualTo(200);
         put.script = request -> {
             ByteBuffer all = ByteBuffer.allocate((int) request.body().length());
@@ -466,7 +469,7 @@ final class S3ServiceTest {
             stored.add(all.array());
             return S3Response.empty(200, Headers.EMPTY);
         };
-        fixture.group.put("mine", 3, AuthFixture.ACCOUNT.id());
+        fixture.putBucket("mine", 3, AuthFixture.ACCOUNT.id());
         return run(service, signed(mine(), "PUT", "/mine/k", body, RequestSigner.UNSIGNED_PAYLOAD));
     }
 
@@ -492,12 +495,12 @@ final class S3ServiceTest {
         for (int i = 0; i < 10; i++) {
             run(service, signed(mine(), "GET", "/mine/k"));
         }
-        assertThat(fixture.group.asked).isEqualTo(1);
+        assertThat(fixture.group.calls()).hasSize(1);
         run(service, signed(mine(), "GET", "/mine"));
-        assertThat(fixture.group.asked).as("partitions know of their bucket").isEqualTo(1);
+        assertThat(fixture.group.calls()).as("partitions know of their bucket").hasSize(1);
         run(service, signed(mine(), "GET", "/mine?location"));
         run(service, signed(mine(), "GET", "/mine?location"));
-        assertThat(fixture.group.asked).isEqualTo(3);
+        assertThat(fixture.group.calls()).hasSize(3);
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -268,7 +269,9 @@ final class SignatureMatrixTest {
         }
     }
 
+    @AutoClose
     private final PipelineFixture fixture = new PipelineFixture();
+
     private final List<PipelineFixture.Spy> spies =
             WAYS.stream().map(way -> new PipelineFixture.Spy(way.spec)).toList();
     private final S3Service service = fixture.service(spies);

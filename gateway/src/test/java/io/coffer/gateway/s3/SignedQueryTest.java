@@ -14,6 +14,7 @@ import io.coffer.gateway.s3.operation.Route.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** What a signed query says in place of headers is seen by permission, policy and operation alike. */
@@ -21,7 +22,9 @@ final class SignedQueryTest {
     private static final Headers HOST = Headers.of("Host", "localhost:9000");
     private static final byte[] BODY = {1, 2, 3};
 
+    @AutoClose
     private final PipelineFixture fixture = new PipelineFixture();
+
     private final Spy put = new Spy(
             new OperationSpec("PutObject", Route.of("PUT", Kind.OBJECT), Set.of("s3:PutObject"), BodyPolicy.DATA));
 

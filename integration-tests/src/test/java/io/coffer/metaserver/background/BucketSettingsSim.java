@@ -4,24 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.id.AccountId;
+import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
-import io.coffer.common.id.RequestId;
-import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.metadata.Bucket;
 import io.coffer.common.metadata.BucketCommand;
 import io.coffer.common.metadata.BucketQuery;
 import io.coffer.common.metadata.BucketSetting;
-import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.BucketSettings;
 import io.coffer.common.metadata.ObjectAttributes;
 import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.Partition;
 import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
 import io.coffer.common.metadata.Versioning;
 import io.coffer.common.metadata.WriteCondition;
 import io.coffer.common.time.ManualTime;
@@ -29,29 +25,21 @@ import io.coffer.gateway.client.BucketCache;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.object.BucketChanges;
-import io.coffer.gateway.object.BucketLifecycle;
-import io.coffer.metaserver.command.CommandBatch;
-import io.coffer.metaserver.command.CommandBatchCodec;
-import io.coffer.metaserver.command.Outcome;
-import io.coffer.metaserver.machine.GroupMachine;
-import io.coffer.metaserver.query.MapListener;
-import io.coffer.metaserver.store.StoreResources;
+import io.coffer.metaserver.memory.LedGroups;
+import io.coffer.metaserver.memory.MemoryMetadata;
+import io.coffer.metaserver.memory.MetadataCall;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Gateways that switch the versioning of a bucket in two groups, and others that write and delete with a view of it that is up to a
@@ -65,9 +53,6 @@ final class BucketSettingsSim {
     private static final String MIDDLE = "m";
     private static final GroupId LOW = new GroupId(1);
     private static final GroupId HIGH = new GroupId(2);
-
-    @TempDir(factory = MemoryTempDirFactory.class)
-    Path directory;
 
     @Test
     void nothingGoesAwayBehindAnEnableThatWasAcknowledged() throws Exception {
@@ -89,8 +74,7 @@ final class BucketSettingsSim {
     }
 
     private void simulate(long seed, boolean tellsPartitions) throws Exception {
-        Path own = Files.createTempDirectory(directory, "run");
-        try (Run run = new Run(own, new Random(seed), tellsPartitions)) {
+        try (Run run = new Run(new Random(seed), tellsPartitions)) {
             run.simulate();
         } catch (AssertionError e) {
             throw new AssertionError("-Dseed=" + seed + ": " + e.getMessage(), e);
@@ -102,12 +86,11 @@ final class BucketSettingsSim {
         private static final long serialVersionUID = 1L;
     }
 
-    private static final class Run implements MetadataClient, Groups, AutoCloseable {
+    private static final class Run implements AutoCloseable {
         private final Random random;
         private final boolean tellsPartitions;
         private final ManualTime time = new ManualTime(1_800_000_000_000L);
-        private final StoreResources resources = new StoreResources(8 << 20, 8 << 20);
-        private final Map<GroupId, GroupMachine> machines = new HashMap<>();
+        private final MemoryMetadata groups = new MemoryMetadata(time);
         private final InstantSource clock = () -> Instant.ofEpochMilli(time.millis());
         private final MetadataService metadata;
         private final Gateway[] gateways;
@@ -118,32 +101,33 @@ final class BucketSettingsSim {
 
         private int changes;
         private int underWay;
-        private long index;
 
         /** How deep calls are inside others; nobody acts before all is set up. */
         private int nested = 1;
 
         private boolean mortal;
 
-        Run(Path directory, Random random, boolean tellsPartitions) throws RequestException, RefusedException {
+        Run(Random random, boolean tellsPartitions) {
             this.random = random;
             this.tellsPartitions = tellsPartitions;
-            for (GroupId group : List.of(GroupId.SYSTEM, LOW, HIGH)) {
-                machines.put(
-                        group,
-                        GroupMachine.open(
-                                group,
-                                directory.resolve("group" + group.value()).toString(),
-                                resources,
-                                MapListener.NONE));
-            }
-            metadata = new MetadataService(this, clock, () -> random, Duration.ofSeconds(1));
+            groups.intercept(this::intercept);
+            metadata = new MetadataService(groups, clock, () -> random, Duration.ofSeconds(1));
             gateways = new Gateway[] {new Gateway(), new Gateway(), new Gateway()};
-            finisher = new BucketFinisher(new Calls(this, time, random), this, time);
+            finisher = new BucketFinisher(new Calls(groups, time, random), LedGroups.of(LOW, HIGH), time);
             AccountId owner = new AccountId("000000000001");
-            metadata.tell(new SystemCommand.CreateAccount(owner, "c", "ann", "", false));
-            new BucketLifecycle(metadata)
-                    .create("bucket", owner, "us-east-1", io.coffer.common.metadata.BucketSettings.UNSET);
+            groups.given()
+                    .bucket(new Bucket(
+                            new BucketId(1),
+                            "bucket",
+                            owner,
+                            "us-east-1",
+                            time.millis(),
+                            Bucket.State.ACTIVE,
+                            "",
+                            List.of(
+                                    new Partition(new PartitionId(1), "", MIDDLE, LOW, 1),
+                                    new Partition(new PartitionId(2), MIDDLE, "", HIGH, 1)),
+                            BucketSettings.UNSET.asFirst()));
         }
 
         private final class Gateway {
@@ -253,15 +237,13 @@ final class BucketSettingsSim {
         }
 
         private Bucket bucket() {
-            return ((Reply.BucketReply)
-                            answer(GroupId.SYSTEM, new io.coffer.common.metadata.SystemQuery.GetBucket("bucket")))
-                    .bucket();
+            return groups.bucket("bucket");
         }
 
         private Set<Long> versions(String key) {
-            Bucket bucket = split(bucket());
+            Bucket bucket = bucket();
             Partition partition = MetadataService.partitionOf(bucket, key);
-            Reply.VersionsPage page = (Reply.VersionsPage) answer(
+            Reply.VersionsPage page = groups.ask(
                     partition.group(),
                     new BucketQuery.ListVersions(
                             MetadataService.ref(bucket, partition), key, "", "", null, BucketQuery.MAX_PAGE));
@@ -272,14 +254,6 @@ final class BucketSettingsSim {
                 }
             });
             return found;
-        }
-
-        private Reply answer(GroupId group, Query<?> query) {
-            try {
-                return machines.get(group).answer(query);
-            } catch (RefusedException e) {
-                throw new AssertionError(e);
-            }
         }
 
         void simulate() throws Exception {
@@ -320,54 +294,14 @@ final class BucketSettingsSim {
             return dies;
         }
 
-        /** The bucket as if it had been split, which no rule does yet. */
-        private static Bucket split(Bucket bucket) {
-            long epoch = bucket.partitions().getFirst().epoch();
-            return new Bucket(
-                    bucket.id(),
-                    bucket.name(),
-                    bucket.owner(),
-                    bucket.region(),
-                    bucket.createdMillis(),
-                    bucket.state(),
-                    bucket.policy(),
-                    List.of(
-                            new Partition(new PartitionId(1), "", MIDDLE, LOW, epoch),
-                            new Partition(new PartitionId(2), MIDDLE, "", HIGH, epoch)),
-                    bucket.settings());
-        }
-
-        @SuppressWarnings("unchecked")
-        private static <R extends Reply> R seen(R reply) {
-            return switch ((Reply) reply) {
-                case Reply.BucketReply(Bucket bucket) -> (R) new Reply.BucketReply(split(bucket));
-                case Reply.BucketsReply page ->
-                    (R) new Reply.BucketsReply(
-                            page.buckets().stream().map(Run::split).toList(), page.truncated());
-                default -> reply;
-            };
-        }
-
-        @Override
-        @SuppressWarnings("unchecked")
-        public <R extends Reply> CompletableFuture<R> submit(GroupId group, RequestId request, Command<R> command) {
+        private CompletableFuture<Reply> intercept(MetadataCall call, Supplier<CompletableFuture<Reply>> proceed) {
             boolean dies = disturb();
-            if (dies && random.nextBoolean()) {
+            if (dies && (!call.isCommand() || random.nextBoolean())) {
                 throw new Killed();
             }
-            CompletableFuture<R> answer;
-            if (!tellsPartitions && command instanceof BucketCommand.ApplySettings) {
-                answer = CompletableFuture.completedFuture((R) Reply.DONE);
-            } else {
-                CommandBatch batch =
-                        new CommandBatch(time.millis() * 1000, 0, List.of(new CommandBatch.Envelope(request, command)));
-                answer = switch (machines.get(group)
-                        .applyBatch(1, ++index, CommandBatchCodec.decode(CommandBatchCodec.encode(batch)))
-                        .getFirst()) {
-                    case Outcome.Applied applied -> CompletableFuture.completedFuture((R) seen(applied.reply()));
-                    case Outcome.Refused refused -> CompletableFuture.failedFuture(refused.why());
-                };
-            }
+            CompletableFuture<Reply> answer = !tellsPartitions && call.message() instanceof BucketCommand.ApplySettings
+                    ? CompletableFuture.completedFuture(Reply.DONE)
+                    : proceed.get();
             if (dies) {
                 throw new Killed();
             }
@@ -375,37 +309,8 @@ final class BucketSettingsSim {
         }
 
         @Override
-        public <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
-            if (disturb()) {
-                throw new Killed();
-            }
-            try {
-                return CompletableFuture.completedFuture(
-                        seen(machines.get(group).answer(query)));
-            } catch (RefusedException e) {
-                return CompletableFuture.failedFuture(e);
-            }
-        }
-
-        @Override
-        public boolean leads(GroupId group) {
-            return true;
-        }
-
-        @Override
-        public List<GroupId> local() {
-            return List.of(LOW, HIGH);
-        }
-
-        @Override
-        public List<GroupId> all() {
-            return local();
-        }
-
-        @Override
         public void close() {
-            machines.values().forEach(GroupMachine::close);
-            resources.close();
+            groups.close();
         }
     }
 }

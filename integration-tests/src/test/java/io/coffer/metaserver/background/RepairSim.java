@@ -11,8 +11,8 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
-import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.metadata.Bucket;
 import io.coffer.common.metadata.ExtentSlice;
 import io.coffer.common.metadata.Partition;
@@ -27,11 +27,7 @@ import io.coffer.gateway.object.ChunkPlaces;
 import io.coffer.gateway.object.ObjectWriter;
 import io.coffer.gateway.object.StoredBody;
 import io.coffer.gateway.payload.ObjectBody;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -43,7 +39,6 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A cluster on one thread: the rules of the system group, the planner, the dataservers' registration, comparisons and sweeps, the reclaimer
@@ -60,9 +55,6 @@ final class RepairSim {
 
     private static final int PHASES = 4;
     private static final int STEPS = 250;
-
-    @TempDir(factory = MemoryTempDirFactory.class)
-    Path directory;
 
     /** Each run has one thread, and all cores have runs. */
     @Test
@@ -98,8 +90,7 @@ final class RepairSim {
 
     /** While a write is on its way, every member of a node moves elsewhere and is brought up. */
     private void moveDuringAWrite(int calls, boolean fences) throws Exception {
-        Path own = Files.createTempDirectory(directory, "run");
-        try (Run run = new Run(own.resolve("system").toString(), new Random(calls), fences, true)) {
+        try (Run run = new Run(new Random(calls), fences, true)) {
             run.calm();
             for (int i = 0; i < 4; i++) {
                 SimulatedCluster.SimulatedNode leaving = run.cluster.anyNode();
@@ -112,15 +103,10 @@ final class RepairSim {
     }
 
     private void simulate(long seed, boolean fences, boolean marks) {
-        try {
-            Path own = Files.createTempDirectory(directory, "run");
-            try (Run run = new Run(own.resolve("system").toString(), new Random(seed), fences, marks)) {
-                run.simulate();
-            }
+        try (Run run = new Run(new Random(seed), fences, marks)) {
+            run.simulate();
         } catch (AssertionError e) {
             throw new AssertionError("-Dseed=" + seed + ": " + e.getMessage(), e);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
@@ -131,9 +117,9 @@ final class RepairSim {
         final Map<ExtentId, ExtentSlice> acknowledged = new LinkedHashMap<>();
         boolean chaos;
 
-        Run(String directory, Random random, boolean fences, boolean marks) {
+        Run(Random random, boolean fences, boolean marks) {
             this.random = random;
-            this.cluster = new SimulatedCluster(directory, random, this::disturb, fences, marks);
+            this.cluster = new SimulatedCluster(random, this::disturb, fences, marks);
             InstantSource clock = () -> Instant.ofEpochMilli(cluster.time.millis());
             MetadataService metadata =
                     new MetadataService(cluster.metadata, clock, () -> random, Duration.ofSeconds(1));
@@ -258,10 +244,10 @@ final class RepairSim {
                     Bucket.State.ACTIVE,
                     Versioning.UNVERSIONED,
                     "",
-                    List.of(new Partition(new PartitionId(1), "", "", SimulatedMetadata.BUCKETS, 1)));
+                    List.of(new Partition(new PartitionId(1), "", "", GroupId.ONLY_BUCKETS, 1)));
             try (StoredBody stored = writer.write(bucket, "key", body(bytes), digest -> {})) {
                 for (ExtentSlice slice : stored.commit(() -> ((Payload.Extents) stored.payload()).slices())) {
-                    cluster.metadata.reference(slice.extent());
+                    cluster.metadata.given().usedExtent(slice);
                     acknowledged.put(slice.extent(), slice);
                 }
             } catch (RequestException e) {
@@ -303,7 +289,7 @@ final class RepairSim {
                 List<ExtentSlice> all = new ArrayList<>(acknowledged.values());
                 ExtentSlice slice = all.get(random.nextInt(all.size()));
                 acknowledged.remove(slice.extent());
-                cluster.metadata.delete(slice);
+                cluster.metadata.given().releasedExtent(slice, cluster.time.millis() + 60_000);
             }
         }
 

@@ -12,12 +12,8 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.id.RequestId;
-import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.HeldOrphans;
-import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -29,6 +25,10 @@ import io.coffer.dataserver.repair.RepairEngine;
 import io.coffer.dataserver.repair.RepairQueue;
 import io.coffer.dataserver.repair.RepairStep;
 import io.coffer.dataserver.repair.StrayChunks;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.LedGroups;
+import io.coffer.metaserver.memory.MemoryMetadata;
+import io.coffer.metaserver.memory.MetadataCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Dataservers, the metaserver's steps that decide, and what can happen to them; all on the caller's thread. */
@@ -47,7 +48,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
 
     final Random random;
     final ManualTime time = new ManualTime(1_800_000_000_000L);
-    final SimulatedMetadata metadata;
+    final MemoryMetadata metadata;
     final List<SimulatedNode> nodes = new ArrayList<>();
 
     /** A lost disk, or one that was replaced by an old image of itself, whose members don't have everything again. */
@@ -140,7 +141,9 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
             }
             SimulatedChunks chunks = new SimulatedChunks(List.copyOf(disks), this::around, fences);
             running = chunks;
-            SystemGroup group = new SystemGroup(new OneLife(this, chunks), time, random);
+            // A process that was killed, or is frozen, reaches the metadata no more.
+            Interceptor ended = Interceptor.unavailable().when(call -> running != chunks || frozen);
+            SystemGroup group = new SystemGroup(metadata.through(ended), time, random);
             NodeRegistration registration = new NodeRegistration(group, chunks);
             registration.learnEpochs(self.id());
             serving = running == chunks;
@@ -179,63 +182,31 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
         }
     }
 
-    /** The metadata as one life of a node sees them: who was killed says nothing any more. */
-    private final class OneLife implements MetadataClient {
-        private final SimulatedNode node;
-        private final SimulatedChunks life;
-
-        OneLife(SimulatedNode node, SimulatedChunks life) {
-            this.node = node;
-            this.life = life;
-        }
-
-        @Override
-        public <R extends Reply> CompletableFuture<R> submit(GroupId group, RequestId request, Command<R> command) {
-            return node.running == life && !node.frozen ? metadata.submit(group, request, command) : gone();
-        }
-
-        @Override
-        public <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query) {
-            return node.running == life && !node.frozen ? metadata.query(group, query) : gone();
-        }
-
-        private <R> CompletableFuture<R> gone() {
-            return CompletableFuture.failedFuture(new MetadataUnavailableException("killed", null));
-        }
-    }
-
-    SimulatedCluster(String directory, Random random, Runnable meanwhile, boolean fences, boolean marks) {
+    SimulatedCluster(Random random, Runnable meanwhile, boolean fences, boolean marks) {
         this.random = random;
         this.meanwhile = meanwhile;
         this.fences = fences;
-        this.metadata = new SimulatedMetadata(
-                directory,
-                time,
-                new SimulatedMetadata.Surroundings() {
-                    @Override
-                    public boolean before() {
-                        others();
-                        return losing && random.nextDouble() < lost;
-                    }
-
-                    @Override
-                    public boolean after() {
-                        return losing && random.nextDouble() < lost;
-                    }
-                },
-                marks);
+        this.metadata = new MemoryMetadata(time);
+        Predicate<MetadataCall> isLost = call -> losing && random.nextDouble() < lost;
+        // Without the marks of missed writes the simulation must fail, which shows that they matter.
+        Interceptor forgetful = (call, proceed) -> CompletableFuture.completedFuture(new Reply.BehindReply(List.of()));
+        metadata.intercept(Interceptor.before(call -> others())
+                .andThen(Interceptor.unavailable().when(isLost))
+                .andThen(Interceptor.losingAnswers().when(isLost).when(MetadataCall::isCommand))
+                .andThen(forgetful.when(call -> !marks && call.message() instanceof SystemCommand.MarkBehind)));
+        LedGroups groups = LedGroups.of(GroupId.ONLY_BUCKETS);
         for (int number = 1; number <= 6; number++) {
             nodes.add(new SimulatedNode(number));
         }
         Calls calls = new Calls(metadata, time, random);
         Chunks chunks = new Chunks(this);
         OrphanNotes notes = new OrphanNotes(calls);
-        reporter = new DiskReporter(calls, this::statuses, metadata, notes, time);
-        keeper = new VolumeKeeper(calls, metadata, () -> List.of(POLICY), false);
-        replacer = new MemberReplacer(calls, metadata);
-        reclaimer = new Reclaimer(calls, chunks, metadata, time);
+        reporter = new DiskReporter(calls, this::statuses, groups, notes, time);
+        keeper = new VolumeKeeper(calls, groups, () -> List.of(POLICY), false);
+        replacer = new MemberReplacer(calls, groups);
+        reclaimer = new Reclaimer(calls, chunks, groups, time);
         orphanNotes = notes;
-        orphans = OrphanCollector.ofAll(calls, chunks, metadata, time, Limits.COMMIT_LIMIT.plusHours(1), notes);
+        orphans = OrphanCollector.ofAll(calls, chunks, groups, time, Limits.COMMIT_LIMIT.plusHours(1), notes);
         attempt(
                 "foundation",
                 () -> calls.tell(

@@ -15,6 +15,7 @@ import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
+import org.rocksdb.Env;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
@@ -86,8 +87,13 @@ public final class GroupStore implements AutoCloseable {
      * @throws StoreException if it can't be read, belongs to another kind of group, or was written by a newer version
      */
     public static GroupStore open(String directory, GroupKind kind, StoreResources resources) {
+        return open(Env.getDefault(), directory, kind, resources);
+    }
+
+    /** The same on another of RocksDB's file systems, such as the one in memory. */
+    static GroupStore open(Env files, String directory, GroupKind kind, StoreResources resources) {
         FamilyOptions familyOptions = new FamilyOptions(resources);
-        DBOptions options = databaseOptions(resources);
+        DBOptions options = databaseOptions(resources).setEnv(files);
         List<AutoCloseable> owned = List.of(options, familyOptions);
         try {
             checkFamilies(directory, kind);

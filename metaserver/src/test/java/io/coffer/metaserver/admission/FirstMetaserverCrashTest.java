@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.fault.CrashPoints;
 import io.coffer.common.io.fault.CrashableFileSystem;
@@ -12,10 +13,12 @@ import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.admission.FirstMetaserver.Founded;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** A cluster is founded once, however often its first start is interrupted. */
@@ -24,20 +27,27 @@ final class FirstMetaserverCrashTest {
 
     private final SecureRandom random = new SecureRandom();
 
+    @AutoClose
+    private final MemoryMetadata group = new MemoryMetadata(WallClock.SYSTEM);
+
     private FirstMetaserver first(FileSystem keys) {
         return new FirstMetaserver(keys, Duration.ofDays(1), WallClock.SYSTEM, random);
     }
 
-    private CertificateAuthority authority(MemoryDocuments group, Founded founded) throws Exception {
+    private CertificateAuthority authority(Founded founded) throws Exception {
         return new AuthorityDocument(group, founded.clusterKey(), WallClock.SYSTEM, random)
                 .read()
                 .get();
     }
 
     private final class Start implements CrashPoints.Trial {
-        private final MemoryDocuments group = new MemoryDocuments();
+
         private Founded founded;
         private boolean handedOver;
+
+        Start() {
+            group.lose(GroupId.SYSTEM);
+        }
 
         @Override
         public void run(CrashableFileSystem files) throws Exception {
@@ -50,10 +60,10 @@ final class FirstMetaserverCrashTest {
 
         @Override
         public void check(CrashableFileSystem files) throws Exception {
-            CertificateAuthority before = handedOver ? authority(group, founded) : null;
+            CertificateAuthority before = handedOver ? authority(founded) : null;
 
             if (first(files).isFinished()) {
-                assertThat(authority(group, founded)).isNotNull();
+                assertThat(authority(founded)).isNotNull();
             }
             Founded again = first(files).found(HOSTS);
             first(files).handOver(group, again.clusterKey());
@@ -62,7 +72,7 @@ final class FirstMetaserverCrashTest {
             if (founded != null) {
                 assertThat(again).isEqualTo(founded);
             }
-            CertificateAuthority stored = authority(group, again);
+            CertificateAuthority stored = authority(again);
             assertThat(stored.certificate()).isEqualTo(again.identity().authority());
             if (before != null) {
                 assertThat(stored.certificate()).isEqualTo(before.certificate());
@@ -88,7 +98,7 @@ final class FirstMetaserverCrashTest {
 
     @Test
     void aSecondFoundationIsRefused() throws Exception {
-        MemoryDocuments group = new MemoryDocuments();
+
         FileSystem one = new CrashableFileSystem();
         Founded first = first(one).found(HOSTS);
         first(one).handOver(group, first.clusterKey());
@@ -98,8 +108,7 @@ final class FirstMetaserverCrashTest {
         assertThatThrownBy(() -> first(two).handOver(group, first.clusterKey()))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("another certificate authority");
-        assertThat(authority(group, first).certificate())
-                .isEqualTo(first.identity().authority());
+        assertThat(authority(first).certificate()).isEqualTo(first.identity().authority());
     }
 
     @Test

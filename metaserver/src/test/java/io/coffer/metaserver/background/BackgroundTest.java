@@ -8,13 +8,16 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.ExtentSlice;
+import io.coffer.common.metadata.SystemCommand;
 import io.coffer.common.metadata.SystemCommand.UpdateVolume;
 import io.coffer.common.time.ManualTime;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** The tasks beside each other, on their own threads. */
@@ -24,39 +27,41 @@ final class BackgroundTest {
     private static final Background.Pace PACE =
             new Background.Pace(LATER, LATER, LATER, SOON, Duration.ofHours(25), LATER, LATER, LATER);
 
+    private final ManualTime time = new ManualTime(1_800_000_000_000L);
+
+    @AutoClose
+    private final MemoryCluster cluster = new MemoryCluster(time, 1);
+
+    private final MemoryMetadata metadata = cluster.metadata;
+
     @Test
     void membersAreReplacedWhileADiskHangsOnWhichChunksAreDeleted() {
-        ManualTime time = new ManualTime(1_800_000_000_000L);
-        FakeCluster cluster = new FakeCluster(time, 1);
+
         cluster.found();
         Topology topology = Topology.racks(4, 4, 1);
         Volume volume = topology.volume(10, 20, 30);
-        topology.nodes.values().forEach(node -> cluster.nodes.put(node.id(), node));
         for (int disk : List.of(10, 20, 30, 40)) {
             cluster.addDisk(topology.member(disk).node(), Topology.disk(disk));
         }
-        topology.disks.values().forEach(disk -> cluster.disks.put(disk.id(), disk));
-        topology.nodes.values().forEach(node -> cluster.nodes.put(node.id(), node));
-        cluster.volumes.put(volume.id(), volume);
+        topology.disks.values().forEach(disk -> metadata.given().disk(disk));
+        topology.nodes.values().forEach(node -> metadata.given().node(node));
+        metadata.given().volume(volume);
         ExtentId extent = ExtentId.create(time.millis(), new Random(1));
         cluster.write(volume, extent);
         GroupId group = new GroupId(1);
-        cluster.groups
-                .get(group)
-                .due
-                .put(extent, new FakeCluster.Due(new ExtentSlice(extent, volume.id(), group, 1, 0, 1), time.millis()));
+        metadata.given().releasedExtent(new ExtentSlice(extent, volume.id(), group, 1, 0, 1), time.millis());
         CountDownLatch hangs = new CountDownLatch(1);
         CountDownLatch end = new CountDownLatch(1);
         cluster.hang = disk -> {
             if (disk.equals(Topology.disk(10))) {
                 hangs.countDown();
-                FakeCluster.hangUntil(end);
+                MemoryCluster.hangUntil(end);
             }
         };
         try (Background background = Background.start(
+                metadata,
                 cluster,
-                cluster,
-                cluster,
+                cluster.groups,
                 time,
                 System::nanoTime,
                 new Random(1),
@@ -66,17 +71,8 @@ final class BackgroundTest {
                 LifecyclePace.DEFAULT)) {
             try {
                 await().until(() -> hangs.getCount() == 0);
-                synchronized (cluster) {
-                    Disk failed = topology.disks.get(20);
-                    cluster.disks.put(
-                            failed.id(),
-                            new Disk(failed.id(), failed.node(), failed.path(), Disk.State.FAILED, 1000, 900));
-                }
-                await().until(() -> {
-                    synchronized (cluster) {
-                        return cluster.told.stream().anyMatch(UpdateVolume.class::isInstance);
-                    }
-                });
+                metadata.tell(new SystemCommand.ReportDisk(Topology.disk(20), Disk.State.FAILED, 1000, 900, 0));
+                await().until(() -> !metadata.calls(UpdateVolume.class).isEmpty());
             } finally {
                 end.countDown();
             }

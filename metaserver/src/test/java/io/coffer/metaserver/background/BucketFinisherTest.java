@@ -7,54 +7,65 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.metadata.Bucket;
+import io.coffer.common.metadata.BucketCommand;
 import io.coffer.common.metadata.BucketSetting;
 import io.coffer.common.metadata.Partition;
 import io.coffer.common.metadata.PartitionSettings;
-import io.coffer.common.metadata.Purge;
+import io.coffer.common.metadata.SystemCommand;
 import io.coffer.common.metadata.Versioning;
 import io.coffer.common.time.ManualTime;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 final class BucketFinisherTest {
     private static final GroupId ONE = new GroupId(1);
     private static final GroupId TWO = new GroupId(2);
-    private static final PartitionId LOW = new PartitionId(1);
-    private static final PartitionId HIGH = new PartitionId(2);
+    private static final Partition LOW = new Partition(new PartitionId(1), "", "m", ONE, 1);
+    private static final Partition HIGH = new Partition(new PartitionId(2), "m", "", TWO, 1);
 
     private final ManualTime time = new ManualTime(1_800_000_000_000L);
-    private final FakeCluster cluster = new FakeCluster(time, 2);
-    private final BucketFinisher finisher = new BucketFinisher(cluster.calls(), cluster, time);
 
-    private void bucket(Bucket.State state) {
-        cluster.buckets.put(
+    @AutoClose
+    private final MemoryCluster cluster = new MemoryCluster(time, 2);
+
+    private final MemoryMetadata metadata = cluster.metadata;
+    private final BucketFinisher finisher = new BucketFinisher(cluster.calls(), cluster.groups, time);
+
+    private Bucket bucket(Bucket.State state) {
+        Bucket bucket = new Bucket(
+                new BucketId(1),
                 "b",
-                new Bucket(
-                        new BucketId(1),
-                        "b",
-                        new AccountId("000000000001"),
-                        "us-east-1",
-                        time.millis(),
-                        state,
-                        Versioning.UNVERSIONED,
-                        "",
-                        List.of(new Partition(LOW, "", "m", ONE, 1), new Partition(HIGH, "m", "", TWO, 1))));
+                new AccountId("000000000001"),
+                "us-east-1",
+                time.millis(),
+                state,
+                Versioning.UNVERSIONED,
+                "",
+                List.of(LOW, HIGH));
+        if (state == Bucket.State.CREATING) {
+            metadata.given().unopenedBucket(bucket);
+            return bucket;
+        }
+        return metadata.given().bucket(bucket);
     }
 
     private void lookTwice() throws Exception {
-        finisher.run();
+        while (finisher.run() == Step.Progress.MORE) {}
         time.advance(Duration.ofMinutes(1));
-        finisher.run();
+        while (finisher.run() == Step.Progress.MORE) {}
     }
 
     @Test
     void aCreationThatWasLeftIsFinished() throws Exception {
         bucket(Bucket.State.CREATING);
         lookTwice();
-        assertThat(cluster.buckets.get("b").state()).isEqualTo(Bucket.State.ACTIVE);
-        assertThat(cluster.groups.get(ONE).open).containsExactly(LOW);
-        assertThat(cluster.groups.get(TWO).open).containsExactly(HIGH);
+        assertThat(metadata.bucket("b").state()).isEqualTo(Bucket.State.ACTIVE);
+        assertThat(cluster.isOpen(LOW)).isTrue();
+        assertThat(cluster.isOpen(HIGH)).isTrue();
     }
 
     @Test
@@ -63,35 +74,36 @@ final class BucketFinisherTest {
         finisher.run();
         time.advance(Duration.ofSeconds(59));
         finisher.run();
-        assertThat(cluster.told).isEmpty();
-        assertThat(cluster.buckets.get("b").state()).isEqualTo(Bucket.State.CREATING);
+        assertThat(metadata.commands()).isEmpty();
+        assertThat(metadata.bucket("b").state()).isEqualTo(Bucket.State.CREATING);
     }
 
     @Test
     void aDeletionThatWasLeftIsFinished() throws Exception {
-        bucket(Bucket.State.DELETING);
-        cluster.groups.get(TWO).open.add(HIGH);
+        metadata.tell(
+                ONE,
+                new BucketCommand.ClosePartition(bucket(Bucket.State.DELETING).id(), LOW.id()));
         lookTwice();
-        assertThat(cluster.buckets).isEmpty();
-        assertThat(cluster.groups.get(TWO).open).isEmpty();
+        assertThat(cluster.buckets()).isEmpty();
+        assertThat(cluster.isOpen(HIGH)).isFalse();
     }
 
     @Test
     void aDeletionOfABucketWithSomethingInItIsTakenBack() throws Exception {
         bucket(Bucket.State.DELETING);
         // The gateway had closed the second partition when it was killed.
-        cluster.groups.get(ONE).open.add(LOW);
-        cluster.groups.get(ONE).notEmpty.add(LOW);
+        metadata.tell(TWO, new BucketCommand.ClosePartition(metadata.bucket("b").id(), HIGH.id()));
+        metadata.given().object(metadata.bucket("b"), "a", 1);
         lookTwice();
-        assertThat(cluster.buckets.get("b").state()).isEqualTo(Bucket.State.ACTIVE);
-        assertThat(cluster.groups.get(ONE).open).containsExactly(LOW);
-        assertThat(cluster.groups.get(TWO).open).containsExactly(HIGH);
+        assertThat(metadata.bucket("b").state()).isEqualTo(Bucket.State.ACTIVE);
+        assertThat(cluster.isOpen(LOW)).isTrue();
+        assertThat(cluster.isOpen(HIGH)).isTrue();
     }
 
     @Test
     void aPurgeOfMoreThanOneAnswerHoldsIsNoOrdinaryDeletion() throws Exception {
         bucket(Bucket.State.DELETING);
-        cluster.groups.get(ONE).notEmpty.add(LOW);
+        metadata.given().object(metadata.bucket("b"), "a", 1);
         for (int i = 0; i < Limits.MAX_PURGES; i++) {
             Bucket other = new Bucket(
                     new BucketId(100 + i),
@@ -103,27 +115,27 @@ final class BucketFinisherTest {
                     Versioning.UNVERSIONED,
                     "",
                     List.of());
-            cluster.purges.put(other.id(), new Purge(other, 0, 0, 0, 0, false));
+            metadata.given().bucket(other);
+            metadata.tell(new SystemCommand.BeginPurge(other.id()));
         }
         lookTwice();
-        assertThat(cluster.buckets.get("b").state()).isEqualTo(Bucket.State.DELETING);
+        assertThat(metadata.bucket("b").state()).isEqualTo(Bucket.State.DELETING);
     }
 
     @Test
     void settingsThatNotEveryPartitionHasAreToldToAll() throws Exception {
-        bucket(Bucket.State.ACTIVE);
-        cluster.buckets.replaceAll((name, bucket) ->
-                bucket.withSettings(bucket.settings().with(new BucketSetting.Versions(Versioning.ENABLED))));
-        PartitionSettings told = cluster.buckets.get("b").settings().partition();
+        BucketId id = bucket(Bucket.State.ACTIVE).id();
+        metadata.tell(new SystemCommand.SetBucketSetting(id, new BucketSetting.Versions(Versioning.ENABLED)));
+        PartitionSettings told = metadata.bucket("b").settings().partition();
         // The gateway was killed behind the first partition.
-        cluster.groups.get(ONE).settings.put(LOW, told);
+        metadata.tell(ONE, new BucketCommand.ApplySettings(id, LOW.id(), told));
         lookTwice();
-        assertThat(cluster.groups.get(ONE).settings).containsEntry(LOW, told);
-        assertThat(cluster.groups.get(TWO).settings).containsEntry(HIGH, told);
-        assertThat(cluster.buckets.get("b").settings().isPending()).isFalse();
-        cluster.told.clear();
+        assertThat(metadata.partition(LOW).orElseThrow().settings()).isEqualTo(told);
+        assertThat(metadata.partition(HIGH).orElseThrow().settings()).isEqualTo(told);
+        assertThat(metadata.bucket("b").settings().isPending()).isFalse();
+        metadata.forgetCalls();
         lookTwice();
-        assertThat(cluster.told).isEmpty();
+        assertThat(metadata.commands()).isEmpty();
     }
 
     @Test
@@ -135,44 +147,32 @@ final class BucketFinisherTest {
         finisher.run();
         time.advance(Duration.ofSeconds(40));
         finisher.run();
-        assertThat(cluster.buckets).isNotEmpty();
+        assertThat(cluster.buckets()).isNotEmpty();
         time.advance(Duration.ofSeconds(20));
         finisher.run();
-        assertThat(cluster.buckets).isEmpty();
+        assertThat(cluster.buckets()).isEmpty();
     }
 
     @Test
     void aCrashBetweenAnyTwoCallsIsMadeGoodByTheNextPass() throws Exception {
         for (int failing = 0; failing < 12; failing++) {
-            cluster.buckets.clear();
+            cluster.loseMetadata();
             bucket(Bucket.State.CREATING);
-            BucketFinisher crashing = new BucketFinisher(cluster.calls(), cluster, time);
+            BucketFinisher crashing = new BucketFinisher(cluster.calls(), cluster.groups, time);
             crashing.run();
             time.advance(Duration.ofMinutes(1));
-            int[] left = {failing / 2};
-            boolean afterwards = failing % 2 == 0;
-            cluster.faults = new FakeCluster.Faults() {
-                @Override
-                public boolean fails() {
-                    return left[0]-- == 0;
-                }
-
-                @Override
-                public boolean afterwards() {
-                    return afterwards;
-                }
-            };
+            cluster.crashAt(failing);
             try {
                 crashing.run();
             } catch (io.coffer.common.metadata.MetadataUnavailableException e) {
                 // the crash
             }
-            left[0] = -1;
-            BucketFinisher next = new BucketFinisher(cluster.calls(), cluster, time);
+            metadata.intercept(Interceptor.NONE);
+            BucketFinisher next = new BucketFinisher(cluster.calls(), cluster.groups, time);
             next.run();
             time.advance(Duration.ofMinutes(1));
             next.run();
-            assertThat(cluster.buckets.get("b").state()).isEqualTo(Bucket.State.ACTIVE);
+            assertThat(metadata.bucket("b").state()).isEqualTo(Bucket.State.ACTIVE);
         }
     }
 
@@ -181,6 +181,6 @@ final class BucketFinisherTest {
         bucket(Bucket.State.CREATING);
         cluster.leads = group -> !group.isSystem();
         lookTwice();
-        assertThat(cluster.told).isEmpty();
+        assertThat(metadata.commands()).isEmpty();
     }
 }

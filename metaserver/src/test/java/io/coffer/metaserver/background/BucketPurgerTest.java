@@ -8,26 +8,44 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.metadata.Bucket;
 import io.coffer.common.metadata.BucketCommand;
+import io.coffer.common.metadata.BucketQuery;
+import io.coffer.common.metadata.BucketSetting;
+import io.coffer.common.metadata.BucketSettings;
 import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.ObjectAttributes;
+import io.coffer.common.metadata.ObjectLock;
 import io.coffer.common.metadata.Partition;
+import io.coffer.common.metadata.PartitionRef;
+import io.coffer.common.metadata.Payload;
 import io.coffer.common.metadata.Purge;
 import io.coffer.common.metadata.SystemCommand;
+import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.VersionLock;
 import io.coffer.common.metadata.Versioning;
 import io.coffer.common.time.ManualTime;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.MemoryMetadata;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class BucketPurgerTest {
     private static final GroupId ONE = new GroupId(1);
     private static final GroupId TWO = new GroupId(2);
-    private static final PartitionId LOW = new PartitionId(1);
-    private static final PartitionId HIGH = new PartitionId(2);
+    private static final Partition LOW = new Partition(new PartitionId(1), "", "m", ONE, 1);
+    private static final Partition HIGH = new Partition(new PartitionId(2), "m", "", TWO, 1);
     private static final BucketId BUCKET = new BucketId(1);
+    private static final VersionLock HELD = VersionLock.NONE.withHold(true);
 
     private final ManualTime time = new ManualTime(1_800_000_000_000L);
-    private final FakeCluster cluster = new FakeCluster(time, 2);
+
+    @AutoClose
+    private final MemoryCluster cluster = new MemoryCluster(time, 2);
+
+    private final MemoryMetadata metadata = cluster.metadata;
 
     @BeforeEach
     void fill() {
@@ -37,24 +55,36 @@ final class BucketPurgerTest {
                 new AccountId("000000000001"),
                 "us-east-1",
                 time.millis(),
-                Bucket.State.DELETING,
-                Versioning.UNVERSIONED,
+                Bucket.State.ACTIVE,
                 "",
-                List.of(new Partition(LOW, "", "m", ONE, 1), new Partition(HIGH, "m", "", TWO, 1)));
-        cluster.buckets.put("b", bucket);
-        cluster.purges.put(BUCKET, new Purge(bucket, time.millis(), 0, 0, 0, false));
-        hold(ONE, LOW, 500);
-        hold(TWO, HIGH, 300);
+                List.of(LOW, HIGH),
+                BucketSettings.of(Versioning.ENABLED)
+                        .with(new BucketSetting.Locks(new ObjectLock(true, null)))
+                        .asFirst());
+        metadata.given().bucket(bucket);
+        put("a", 500, VersionLock.NONE);
+        put("x", 300, VersionLock.NONE);
+        metadata.tell(new SystemCommand.BeginPurge(BUCKET));
     }
 
-    private void hold(GroupId group, PartitionId partition, int versions) {
-        cluster.groups.get(group).open.add(partition);
-        cluster.groups.get(group).notEmpty.add(partition);
-        cluster.groups.get(group).free.put(partition, versions);
+    /** Objects of ten bytes each. */
+    private void put(String prefix, int count, VersionLock lock) {
+        for (int i = 0; i < count; i++) {
+            metadata.given()
+                    .object(
+                            metadata.bucket("b"),
+                            prefix + i,
+                            new Payload.Inline(ByteBuffer.allocate(10)),
+                            ObjectAttributes.EMPTY.withLock(lock));
+        }
+    }
+
+    private List<Purge> purges() {
+        return metadata.ask(new SystemQuery.ListPurges()).purges();
     }
 
     private BucketPurger purger() {
-        return new BucketPurger(cluster.calls(), cluster, time);
+        return new BucketPurger(cluster.calls(), cluster.groups, time);
     }
 
     private static int run(BucketPurger purger) throws Exception {
@@ -68,9 +98,9 @@ final class BucketPurgerTest {
     @Test
     void aBucketIsEmptiedInBoundedStepsAndDeleted() throws Exception {
         assertThat(run(purger())).isEqualTo(5 + 3 + 1);
-        assertThat(cluster.buckets).isEmpty();
-        assertThat(cluster.purges).isEmpty();
-        assertThat(cluster.told.stream()
+        assertThat(cluster.buckets()).isEmpty();
+        assertThat(purges()).isEmpty();
+        assertThat(metadata.commands().stream()
                         .filter(BucketCommand.PurgePartition.class::isInstance)
                         .map(BucketCommand.PurgePartition.class::cast))
                 .allMatch(purge -> purge.maxVersions() == Limits.PURGED_PER_STEP);
@@ -78,78 +108,73 @@ final class BucketPurgerTest {
 
     @Test
     void aBucketWithSomethingLockedStaysWithThatAlone() throws Exception {
-        cluster.groups.get(TWO).locked.put(HIGH, 7);
+        put("z", 7, HELD);
         run(purger());
-        assertThat(cluster.buckets.get("b").state()).isEqualTo(Bucket.State.ACTIVE);
-        assertThat(cluster.groups.get(ONE).open).containsExactly(LOW);
-        assertThat(cluster.groups.get(TWO).open).containsExactly(HIGH);
-        Purge purge = cluster.purges.get(BUCKET);
+        assertThat(metadata.bucket("b").state()).isEqualTo(Bucket.State.ACTIVE);
+        assertThat(cluster.isOpen(LOW)).isTrue();
+        assertThat(cluster.isOpen(HIGH)).isTrue();
+        Purge purge = purges().getFirst();
         assertThat(purge.ended()).isTrue();
         assertThat(purge.versions()).isEqualTo(800);
         assertThat(purge.kept()).isEqualTo(7);
-        cluster.told.clear();
+        metadata.forgetCalls();
         assertThat(purger().run()).isEqualTo(Step.Progress.DONE);
-        assertThat(cluster.told).isEmpty();
+        assertThat(metadata.commands()).isEmpty();
     }
 
     @Test
     void howFarItIsIsNotedNowAndThenAndCarriedOnByTheNextLeader() throws Exception {
+        put("b", 1, HELD);
         BucketPurger first = purger();
         first.run();
-        assertThat(cluster.told).noneMatch(SystemCommand.NotePurge.class::isInstance);
+        assertThat(metadata.commands()).noneMatch(SystemCommand.NotePurge.class::isInstance);
         time.advance(Limits.PURGE_NOTED_EVERY);
         first.run();
-        assertThat(cluster.purges.get(BUCKET).versions()).isEqualTo(200);
+        assertThat(purges().getFirst().versions()).isEqualTo(200);
         cluster.leads = group -> false;
         assertThat(first.run()).isEqualTo(Step.Progress.DONE);
         cluster.leads = group -> true;
-        cluster.groups.get(ONE).locked.put(LOW, 1);
+
         run(purger());
-        assertThat(cluster.purges.get(BUCKET).versions()).isEqualTo(800);
-        assertThat(cluster.purges.get(BUCKET).bytes()).isEqualTo(8000);
+        assertThat(purges().getFirst().versions()).isEqualTo(800);
+        assertThat(purges().getFirst().bytes()).isEqualTo(8000);
     }
 
     @Test
     void aCrashBetweenAnyTwoCallsIsMadeGood() throws Exception {
         for (int failing = 0; failing < 24; failing++) {
-            cluster.groups.get(ONE).locked.put(LOW, failing % 3);
+            cluster.loseMetadata();
             fill();
-            int[] left = {failing / 2};
-            boolean afterwards = failing % 2 == 0;
-            cluster.faults = new FakeCluster.Faults() {
-                @Override
-                public boolean fails() {
-                    return left[0]-- == 0;
-                }
-
-                @Override
-                public boolean afterwards() {
-                    return afterwards;
-                }
-            };
+            put("b", failing % 3, HELD);
+            cluster.crashAt(failing);
             try {
                 run(purger());
             } catch (MetadataUnavailableException e) {
                 // the crash
             }
-            left[0] = -1;
+            metadata.intercept(Interceptor.NONE);
             run(purger());
             if (failing % 3 == 0) {
-                assertThat(cluster.buckets).isEmpty();
+                assertThat(cluster.buckets()).isEmpty();
             } else {
-                assertThat(cluster.buckets.get("b").state()).isEqualTo(Bucket.State.ACTIVE);
-                assertThat(cluster.groups.get(ONE).open).contains(LOW);
+                assertThat(metadata.bucket("b").state()).isEqualTo(Bucket.State.ACTIVE);
+                assertThat(cluster.isOpen(LOW)).isTrue();
             }
-            assertThat(cluster.groups.get(ONE).free.get(LOW)).isZero();
+            // A closed partition answers no query.
+            metadata.tell(ONE, new BucketCommand.ReopenPartition(BUCKET, LOW.id()));
+            assertThat(metadata.ask(ONE, new BucketQuery.GetUsage(new PartitionRef(BUCKET, LOW.id(), 1)))
+                            .versions())
+                    .as("only what is locked is left")
+                    .isEqualTo(failing % 3);
         }
     }
 
     @Test
     void theFinisherLeavesAPurgeAlone() throws Exception {
-        BucketFinisher finisher = new BucketFinisher(cluster.calls(), cluster, time);
+        BucketFinisher finisher = new BucketFinisher(cluster.calls(), cluster.groups, time);
         finisher.run();
         time.advance(Duration.ofMinutes(2));
         finisher.run();
-        assertThat(cluster.told).isEmpty();
+        assertThat(metadata.commands()).isEmpty();
     }
 }

@@ -13,8 +13,12 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.SystemCommand;
 import io.coffer.common.metadata.SystemCommand.ReportDisk;
+import io.coffer.common.metadata.SystemQuery;
 import io.coffer.common.time.ManualTime;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +28,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,8 +38,15 @@ final class ClusterBootstrapTest {
     private static final Node NODE = new Node(new NodeId(new UUID(1, 1)), "site/rack/node", "");
 
     private final ManualTime time = new ManualTime(1_800_000_000_000L);
-    private final FakeCluster cluster = new FakeCluster(time, 1);
-    private final ClusterBootstrap bootstrap = new ClusterBootstrap(cluster, time, new Random(4));
+
+    @AutoClose
+    private final MemoryCluster cluster = new MemoryCluster(time, 1);
+
+    private final MemoryMetadata metadata = cluster.metadata;
+    private final ClusterBootstrap bootstrap = new ClusterBootstrap(metadata, time, new Random(4));
+
+    /** What the node says of its disks. */
+    private List<DiskStatus> reported = List.of();
 
     private static List<DiskStatus> disks(int count) {
         return IntStream.range(0, count)
@@ -43,10 +55,23 @@ final class ClusterBootstrapTest {
                 .toList();
     }
 
+    /** The members on a disk that starts again, and new members, are behind until the repair has compared them. */
+    private ClusterBootstrap.Ready startAndCatchUp(List<DiskStatus> disks, String policy) throws Exception {
+        ClusterBootstrap.Ready ready = bootstrap.run(CLUSTER, NODE, disks, policy);
+        for (Volume volume : ready.map().volumes().values()) {
+            for (int index = 0; index < volume.members().size(); index++) {
+                long marks = metadata.ask(new SystemQuery.GetMemberMarks(volume.id(), index))
+                        .marks();
+                metadata.tell(new SystemCommand.MemberCaughtUp(volume.id(), index, volume.epoch(), marks, 7));
+            }
+        }
+        return ready;
+    }
+
     @Test
     void theFirstStartMakesEverything() throws Exception {
         ClusterBootstrap.Ready ready = bootstrap.run(CLUSTER, NODE, disks(1), "replica-1");
-        assertThat(cluster.name).isEqualTo(CLUSTER);
+        assertThat(metadata.ask(new SystemQuery.GetClusterId()).cluster()).isEqualTo(CLUSTER);
         assertThat(ready.root().root()).isTrue();
         assertThat(ready.root().canonicalId()).matches("[0-9a-f]{64}");
         assertThat(ready.map().nodes()).containsValue(NODE);
@@ -60,16 +85,19 @@ final class ClusterBootstrapTest {
     @Test
     void aLaterStartChangesNothing() throws Exception {
         ClusterBootstrap.Ready first = bootstrap.run(CLUSTER, NODE, disks(3), "replica-2");
-        int told = cluster.told.size();
-        ClusterBootstrap.Ready second = bootstrap.run(CLUSTER, NODE, disks(3), "replica-2");
-        assertThat(second).isEqualTo(first);
+        int told = metadata.commands().size();
+        ClusterBootstrap.Ready second = startAndCatchUp(disks(3), "replica-2");
+        assertThat(second.root()).isEqualTo(first.root());
+        assertThat(metadata.map().nodes()).isEqualTo(first.map().nodes());
+        assertThat(metadata.map().disks()).isEqualTo(first.map().disks());
+        assertThat(metadata.map().volumes()).isEqualTo(first.map().volumes());
         // It says its name again, which is how a foreign directory is noticed, and that its disks have started.
-        assertThat(cluster.told.size() - told).isEqualTo(1 + 3);
+        assertThat(metadata.commands().size() - told).isEqualTo(1 + 3);
     }
 
     @Test
     void aDiskThatIsNotThereAnyMoreHasFailedUntilItComesBack() throws Exception {
-        bootstrap.run(CLUSTER, NODE, disks(3), "replica-2");
+        startAndCatchUp(disks(3), "replica-2");
         DiskId lost = disks(3).getLast().disk();
         assertThat(bootstrap
                         .run(CLUSTER, NODE, disks(2), "replica-2")
@@ -90,36 +118,25 @@ final class ClusterBootstrapTest {
     @Test
     void aStartThatWasInterruptedIsFinishedByTheNext() throws Exception {
         for (int failing = 0; failing < 30; failing++) {
-            FakeCluster fresh = new FakeCluster(time, 1);
-            int[] left = {failing};
-            fresh.faults = new FakeCluster.Faults() {
-                @Override
-                public boolean fails() {
-                    return left[0]-- == 0;
-                }
-
-                @Override
-                public boolean afterwards() {
-                    return true;
-                }
-            };
-            ClusterBootstrap start = new ClusterBootstrap(fresh, time, new Random(failing));
+            cluster.loseMetadata();
+            metadata.intercept(Interceptor.losingAnswers().onceAfter(failing));
+            ClusterBootstrap start = new ClusterBootstrap(metadata, time, new Random(failing));
             try {
                 start.run(CLUSTER, NODE, disks(2), "replica-1");
             } catch (io.coffer.common.metadata.MetadataUnavailableException e) {
                 // killed
             }
-            left[0] = -1;
+            metadata.intercept(Interceptor.NONE);
             start.run(CLUSTER, NODE, disks(2), "replica-1");
-            assertThat(fresh.accounts).hasSize(1);
-            assertThat(fresh.volumes).hasSize(4);
-            assertThat(fresh.disks).hasSize(2);
+            assertThat(metadata.accounts()).hasSize(1);
+            assertThat(metadata.map().volumes()).hasSize(4);
+            assertThat(metadata.map().disks()).hasSize(2);
         }
     }
 
     @Test
     void metadataOfAnotherClusterAreRefused() throws Exception {
-        bootstrap.run(CLUSTER, NODE, disks(1), "replica-1");
+        startAndCatchUp(disks(1), "replica-1");
         assertThatThrownBy(() -> bootstrap.run(new ClusterId(new UUID(6, 6)), NODE, disks(1), "replica-1"))
                 .isInstanceOf(RefusedException.class);
     }
@@ -134,9 +151,9 @@ final class ClusterBootstrapTest {
     @ParameterizedTest
     @CsvSource({"1,1", "2,1", "4,1", "12,1", "2,2", "3,2", "5,2", "3,3", "4,3", "7,3"})
     void everyDiskHasItsShareOfVolumes(int disks, int copies) throws Exception {
-        bootstrap.run(CLUSTER, NODE, disks(disks), "replica-" + copies);
-        assertThat(cluster.volumes.size()).isGreaterThanOrEqualTo(Math.max(4, 2 * disks));
-        assertThat(cluster.volumes.values())
+        startAndCatchUp(disks(disks), "replica-" + copies);
+        assertThat(metadata.map().volumes().size()).isGreaterThanOrEqualTo(Math.max(4, 2 * disks));
+        assertThat(metadata.map().volumes().values())
                 .allSatisfy(
                         volume -> assertThat(new HashSet<>(volume.members())).hasSize(copies));
         Map<DiskId, Long> memberships = memberships();
@@ -151,10 +168,10 @@ final class ClusterBootstrapTest {
     @ParameterizedTest
     @CsvSource({"1,2,1", "2,3,1", "2,3,2", "3,5,3", "1,8,1"})
     void newDisksGetVolumes(int before, int after, int copies) throws Exception {
-        bootstrap.run(CLUSTER, NODE, disks(before), "replica-" + copies);
-        Map<?, Volume> old = Map.copyOf(cluster.volumes);
-        bootstrap.run(CLUSTER, NODE, disks(after), "replica-" + copies);
-        assertThat(cluster.volumes).containsAllEntriesOf((Map) old);
+        startAndCatchUp(disks(before), "replica-" + copies);
+        Map<?, Volume> old = Map.copyOf(metadata.map().volumes());
+        startAndCatchUp(disks(after), "replica-" + copies);
+        assertThat(metadata.map().volumes()).containsAllEntriesOf((Map) old);
         int share = Math.max(4, 2 * after) * copies / after;
         assertThat(memberships())
                 .hasSize(after)
@@ -165,43 +182,43 @@ final class ClusterBootstrapTest {
     @CsvSource({"1,1,3,3", "1,1,2,2", "2,2,4,3", "2,1,5,2"})
     void volumesFromBeforeGetAsManyCopiesAsThePolicyWants(int before, int copiesBefore, int after, int copies)
             throws Exception {
-        bootstrap.run(CLUSTER, NODE, disks(before), "replica-" + copiesBefore);
-        Map<VolumeId, Volume> old = Map.copyOf(cluster.volumes);
+        startAndCatchUp(disks(before), "replica-" + copiesBefore);
+        Map<VolumeId, Volume> old = Map.copyOf(metadata.map().volumes());
         for (int copiesNow = copiesBefore; copiesNow < copies; copiesNow++) {
-            bootstrap.run(CLUSTER, NODE, disks(after), "replica-" + copies);
+            startAndCatchUp(disks(after), "replica-" + copies);
         }
-        assertThat(cluster.volumes.values()).allSatisfy(volume -> {
+        assertThat(metadata.map().volumes().values()).allSatisfy(volume -> {
             assertThat(volume.policy()).isEqualTo("replica-" + copies);
             assertThat(volume.members().stream().map(Member::disk).distinct()).hasSize(copies);
         });
-        old.forEach((id, volume) -> assertThat(cluster.volumes.get(id).members())
+        old.forEach((id, volume) -> assertThat(metadata.map().volumes().get(id).members())
                 .startsWith(volume.members().toArray(new Member[0])));
         assertThat(memberships()).hasSize(after);
-        int told = cluster.told.size();
-        bootstrap.run(CLUSTER, NODE, disks(after), "replica-" + copies);
-        assertThat(cluster.told.size() - told).as("nothing more to do").isEqualTo(1 + after);
+        int told = metadata.commands().size();
+        startAndCatchUp(disks(after), "replica-" + copies);
+        assertThat(metadata.commands().size() - told).as("nothing more to do").isEqualTo(1 + after);
     }
 
     @Test
     void aVolumeWhoseDiskIsMissingStaysAsItIs() throws Exception {
-        bootstrap.run(CLUSTER, NODE, disks(1), "replica-1");
-        Map<VolumeId, Volume> old = Map.copyOf(cluster.volumes);
-        bootstrap.run(CLUSTER, NODE, disks(4).subList(1, 4), "replica-3");
-        assertThat(cluster.volumes).containsAllEntriesOf(old);
+        startAndCatchUp(disks(1), "replica-1");
+        Map<VolumeId, Volume> old = Map.copyOf(metadata.map().volumes());
+        startAndCatchUp(disks(4).subList(1, 4), "replica-3");
+        assertThat(metadata.map().volumes()).containsAllEntriesOf(old);
     }
 
     @Test
     void fewerCopiesAreNeverMade() throws Exception {
-        bootstrap.run(CLUSTER, NODE, disks(3), "replica-3");
-        Map<VolumeId, Volume> old = Map.copyOf(cluster.volumes);
-        bootstrap.run(CLUSTER, NODE, disks(3), "replica-1");
-        assertThat(cluster.volumes).containsAllEntriesOf(old);
+        startAndCatchUp(disks(3), "replica-3");
+        Map<VolumeId, Volume> old = Map.copyOf(metadata.map().volumes());
+        startAndCatchUp(disks(3), "replica-1");
+        assertThat(metadata.map().volumes()).containsAllEntriesOf(old);
     }
 
     @Test
     void theFirstMembersAreSpreadToo() throws Exception {
-        bootstrap.run(CLUSTER, NODE, disks(4), "replica-2");
-        assertThat(cluster.volumes.values().stream()
+        startAndCatchUp(disks(4), "replica-2");
+        assertThat(metadata.map().volumes().values().stream()
                         .map(volume -> volume.members().getFirst())
                         .collect(Collectors.toSet()))
                 .hasSizeGreaterThanOrEqualTo(3);
@@ -209,65 +226,65 @@ final class ClusterBootstrapTest {
 
     @Test
     void aChangedDiskIsReportedAndASmallChangeIsNot() throws Exception {
-        bootstrap.run(CLUSTER, NODE, disks(2), "replica-1");
+        startAndCatchUp(disks(2), "replica-1");
         DiskReporter reporter = new DiskReporter(
-                cluster.calls(), node -> cluster.statuses, cluster, new OrphanNotes(cluster.calls()), time);
-        cluster.told.clear();
+                cluster.calls(), node -> reported, cluster.groups, new OrphanNotes(cluster.calls()), time);
+        metadata.forgetCalls();
         DiskStatus first = disks(2).getFirst();
-        cluster.statuses = List.of(
+        reported = List.of(
                 new DiskStatus(first.disk(), first.path(), Disk.State.READ_ONLY, 1000, 1, 5, 8, "full"),
                 disks(2).getLast());
         reporter.run();
-        assertThat(cluster.told).containsExactly(new ReportDisk(first.disk(), Disk.State.READ_ONLY, 1000, 1, 8));
+        assertThat(metadata.commands()).containsExactly(new ReportDisk(first.disk(), Disk.State.READ_ONLY, 1000, 1, 8));
         reporter.run();
-        assertThat(cluster.told).hasSize(1);
+        assertThat(metadata.commands()).hasSize(1);
     }
 
     @Test
     void aDiskThatItsNodeDoesNotNameForLongHasFailed() throws Exception {
-        bootstrap.run(CLUSTER, NODE, disks(2), "replica-1");
+        startAndCatchUp(disks(2), "replica-1");
         DiskReporter reporter = new DiskReporter(
-                cluster.calls(), node -> cluster.statuses, cluster, new OrphanNotes(cluster.calls()), time);
+                cluster.calls(), node -> reported, cluster.groups, new OrphanNotes(cluster.calls()), time);
         DiskStatus gone = disks(2).getLast();
-        cluster.told.clear();
+        metadata.forgetCalls();
         for (List<DiskStatus> statuses : List.of(disks(1), List.<DiskStatus>of(), disks(2), disks(1))) {
-            cluster.statuses = statuses; // it came back in between, so it is only now that it is gone
+            reported = statuses; // it came back in between, so it is only now that it is gone
             time.advance(Limits.DISK_GONE_AFTER.minusSeconds(1));
             reporter.run();
         }
         ReportDisk report = new ReportDisk(gone.disk(), Disk.State.FAILED, 1000, 900, 0);
-        assertThat(cluster.told).doesNotContain(report);
+        assertThat(metadata.commands()).doesNotContain(report);
         time.advance(Limits.DISK_GONE_AFTER);
         reporter.run();
-        assertThat(cluster.told).contains(report);
+        assertThat(metadata.commands()).contains(report);
     }
 
     @Test
     void aDiskThatIsWrittenToIsReportedNowAndThen() throws Exception {
-        bootstrap.run(CLUSTER, NODE, disks(2), "replica-1");
+        startAndCatchUp(disks(2), "replica-1");
         DiskReporter reporter = new DiskReporter(
-                cluster.calls(), node -> cluster.statuses, cluster, new OrphanNotes(cluster.calls()), time);
-        cluster.statuses = disks(2);
+                cluster.calls(), node -> reported, cluster.groups, new OrphanNotes(cluster.calls()), time);
+        reported = disks(2);
         reporter.run();
-        cluster.told.clear();
+        metadata.forgetCalls();
         DiskStatus first = disks(2).getFirst();
-        cluster.statuses = List.of(
+        reported = List.of(
                 new DiskStatus(first.disk(), first.path(), first.state(), 1000, first.freeBytes(), 5, 77, ""),
                 disks(2).getLast());
         time.advance(Limits.SEQUENCE_REPORTED_EVERY.minusSeconds(1));
         reporter.run();
-        assertThat(cluster.told).isEmpty();
+        assertThat(metadata.commands()).isEmpty();
         time.advance(Duration.ofSeconds(1));
         reporter.run();
-        assertThat(cluster.told)
+        assertThat(metadata.commands())
                 .contains(new ReportDisk(first.disk(), Disk.State.HEALTHY, 1000, first.freeBytes(), 77));
-        cluster.told.clear();
+        metadata.forgetCalls();
         reporter.run();
-        assertThat(cluster.told).isEmpty();
+        assertThat(metadata.commands()).isEmpty();
     }
 
     private Map<DiskId, Long> memberships() {
-        return cluster.volumes.values().stream()
+        return metadata.map().volumes().values().stream()
                 .flatMap(volume -> volume.members().stream())
                 .map(Member::disk)
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));

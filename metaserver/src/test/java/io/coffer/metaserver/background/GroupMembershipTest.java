@@ -9,6 +9,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.consensus.MemberStatus;
 import io.coffer.metaserver.consensus.Peer;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,16 +33,19 @@ final class GroupMembershipTest {
     private final Set<NodeId> lagging = new HashSet<>();
     private NodeId leader = NODES.getFirst();
     private final List<NodeId> heirs = new ArrayList<>();
-    private final FakeCluster cluster = new FakeCluster(new ManualTime(0), 0);
+
+    @AutoClose
+    private final MemoryCluster cluster = new MemoryCluster(new ManualTime(0), 0);
+
+    private final MemoryMetadata metadata = cluster.metadata;
     private final GroupMembership membership =
-            new GroupMembership(cluster.calls(), cluster, Host::new, 0, Runnable::run, Duration.ZERO);
+            new GroupMembership(cluster.calls(), cluster.groups, Host::new, 0, Runnable::run, Duration.ZERO);
 
     @BeforeEach
     void threeMetaservers() {
         for (NodeId id : NODES) {
-            cluster.nodes.put(
-                    id,
-                    new Node(
+            metadata.given()
+                    .node(new Node(
                             id,
                             Node.Role.METASERVER,
                             "meta-" + id,
@@ -50,12 +55,12 @@ final class GroupMembershipTest {
                             Node.State.UP,
                             false));
         }
-        cluster.metadataGroups.add(new MetadataGroup(GroupId.SYSTEM, NODES));
+        metadata.given().group(new MetadataGroup(GroupId.SYSTEM, NODES));
     }
 
     @AfterEach
     void nothingIsCommitted() {
-        assertThat(cluster.told).isEmpty();
+        assertThat(metadata.commands()).isEmpty();
     }
 
     private final class Host implements GroupHost {

@@ -2,66 +2,61 @@ package io.coffer.metaserver.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.id.GroupId;
-import io.coffer.common.id.RequestId;
 import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.lifecycle.LifecycleFilter;
 import io.coffer.common.lifecycle.LifecycleRule;
 import io.coffer.common.lifecycle.LifecycleRules;
 import io.coffer.common.metadata.Bucket;
 import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.BucketSettings;
-import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.DocumentKind;
-import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.Query;
-import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.PartitionRef;
+import io.coffer.common.metadata.SystemCommand;
 import io.coffer.common.metadata.SystemQuery;
 import io.coffer.common.metadata.wire.LifecycleCodec;
+import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.machine.TestGroup;
+import io.coffer.metaserver.memory.LedGroups;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 @NullMarked
-final class LifecycleEngineTest implements MetadataClient, Groups {
+final class LifecycleEngineTest {
     private static final long DAY = Duration.ofDays(1).toMillis();
 
-    @TempDir
-    Path directory;
+    private final ManualTime time = new ManualTime(1_760_000_000_000L);
 
+    @AutoClose
+    private final MemoryMetadata metadata = new MemoryMetadata(time);
+
+    private final Bucket bucket = metadata.given().bucket("b", TestGroup.OWNER);
+    private final Partition partition = bucket.partitions().getFirst();
     private final LifecycleTally tally = new LifecycleTally();
-    private TestGroup group;
-    private LifecycleEngine engine;
-    private BucketSettings settings = BucketSettings.UNSET.withDocument(DocumentKind.LIFECYCLE, true);
-    private ByteBuffer document = rules(1);
     private boolean leads = true;
-    private int pages;
-    private int documents;
+    private final LifecycleEngine engine = new LifecycleEngine(
+            new Calls(metadata, time, new Random(1)),
+            new LedGroups(List.of(partition.group()), group -> leads),
+            new LifecyclePace(Duration.ofMinutes(1), 1000, LifecycleDay.REAL),
+            tally);
 
     @BeforeEach
-    void open() throws RefusedException {
-        group = TestGroup.bucket(directory);
-        engine = new LifecycleEngine(
-                new Calls(this, group::nowMillis, new Random(1)),
-                this,
-                new LifecyclePace(Duration.ofMinutes(1), 1000, LifecycleDay.REAL),
-                tally);
+    void expireAfterADay() {
+        store(rules(1));
     }
 
-    @AfterEach
-    void close() {
-        group.close();
+    private void store(ByteBuffer document) {
+        metadata.tell(new SystemCommand.SetBucketDocument(bucket.id(), DocumentKind.LIFECYCLE, document));
+    }
+
+    private int pages() {
+        return metadata.calls(BucketQuery.ListVersions.class).size();
     }
 
     private static ByteBuffer rules(int days) {
@@ -71,14 +66,17 @@ final class LifecycleEngineTest implements MetadataClient, Groups {
                 false));
     }
 
-    private void put(int count) throws RefusedException {
+    private void put(int count) {
         for (int i = 0; i < count; i++) {
-            group.tell(TestGroup.put("k%05d".formatted(i), "x"));
+            metadata.given().object(bucket, "k%05d".formatted(i), 1);
         }
     }
 
-    private long objects() throws RefusedException {
-        return group.usage().objects();
+    private long objects() {
+        return metadata.ask(
+                        partition.group(),
+                        new BucketQuery.GetUsage(new PartitionRef(bucket.id(), partition.id(), partition.epoch())))
+                .objects();
     }
 
     private void runAll() throws Exception {
@@ -89,18 +87,18 @@ final class LifecycleEngineTest implements MetadataClient, Groups {
     void aPartitionIsWalkedOverOnceADayAndWhenItsRulesChange() throws Exception {
         put(3);
         runAll();
-        assertThat(pages).isEqualTo(1);
-        group.pass(DAY / 1000);
+        assertThat(pages()).isEqualTo(1);
+        time.advance(Duration.ofMillis(DAY / 1000));
         runAll();
-        assertThat(pages).as("the same day").isEqualTo(1);
-        settings = settings.withDocument(DocumentKind.LIFECYCLE, true);
+        assertThat(pages()).as("the same day").isEqualTo(1);
+        store(rules(1));
         runAll();
-        assertThat(pages).as("other rules").isEqualTo(2);
-        group.pass(DAY);
+        assertThat(pages()).as("other rules").isEqualTo(2);
+        time.advance(Duration.ofMillis(DAY));
         runAll();
-        assertThat(pages).as("another day").isEqualTo(3);
+        assertThat(pages()).as("another day").isEqualTo(3);
         assertThat(objects()).isEqualTo(3);
-        group.pass(DAY);
+        time.advance(Duration.ofMillis(DAY));
         runAll();
         assertThat(objects()).isZero();
         assertThat(tally.figures().expired()).isEqualTo(3);
@@ -110,7 +108,7 @@ final class LifecycleEngineTest implements MetadataClient, Groups {
     @Test
     void aStepRemovesSoMuchAndNoMore() throws Exception {
         put(250);
-        group.pass(2 * DAY);
+        time.advance(Duration.ofMillis(2 * DAY));
         long before = objects();
         while (engine.run() == Step.Progress.MORE) {
             assertThat(before - objects()).isLessThanOrEqualTo(Limits.REMOVED_PER_STEP);
@@ -122,27 +120,27 @@ final class LifecycleEngineTest implements MetadataClient, Groups {
     @Test
     void allPagesAreRead() throws Exception {
         put(2100);
-        group.pass(2 * DAY);
+        time.advance(Duration.ofMillis(2 * DAY));
         runAll();
         assertThat(objects()).isZero();
-        assertThat(pages).isEqualTo(3);
+        assertThat(pages()).isEqualTo(3);
         assertThat(tally.figures().looked()).isEqualTo(2100);
     }
 
     @Test
     void whoDoesNotLeadLeavesItAlone() throws Exception {
         put(1);
-        group.pass(2 * DAY);
+        time.advance(Duration.ofMillis(2 * DAY));
         leads = false;
         runAll();
-        assertThat(pages).isZero();
+        assertThat(pages()).isZero();
         assertThat(objects()).isEqualTo(1);
     }
 
     @Test
     void whoLosesTheGroupStops() throws Exception {
         put(1500);
-        group.pass(2 * DAY);
+        time.advance(Duration.ofMillis(2 * DAY));
         while (objects() == 1500) {
             engine.run();
         }
@@ -158,12 +156,11 @@ final class LifecycleEngineTest implements MetadataClient, Groups {
     @Test
     void rulesThatWereTakenBackAreNotGoneOnWith() throws Exception {
         put(2100);
-        group.pass(2 * DAY);
+        time.advance(Duration.ofMillis(2 * DAY));
         while (objects() > 1500) {
             engine.run();
         }
-        document = rules(9);
-        settings = settings.withDocument(DocumentKind.LIFECYCLE, true);
+        store(rules(9));
         runAll();
         assertThat(objects()).as("behind the page that was read").isEqualTo(1100);
     }
@@ -171,71 +168,11 @@ final class LifecycleEngineTest implements MetadataClient, Groups {
     @Test
     void rulesThatCanNotBeReadAreNotAppliedAndNotReadAgainAllTheTime() throws Exception {
         put(1);
-        group.pass(2 * DAY);
-        document = ByteBuffer.wrap(new byte[] {1, 2, 3});
+        time.advance(Duration.ofMillis(2 * DAY));
+        store(ByteBuffer.wrap(new byte[] {1, 2, 3}));
         runAll();
         runAll();
         assertThat(objects()).isEqualTo(1);
-        assertThat(documents).isEqualTo(1);
-    }
-
-    @Override
-    public <R extends Reply> CompletableFuture<R> submit(GroupId to, RequestId request, Command<R> command) {
-        try {
-            return CompletableFuture.completedFuture(group.tell(request, command));
-        } catch (RefusedException e) {
-            return CompletableFuture.failedFuture(e);
-        }
-    }
-
-    @Override
-    @SuppressWarnings("unchecked")
-    public <R extends Reply> CompletableFuture<R> query(GroupId to, Query<R> query) {
-        try {
-            return CompletableFuture.completedFuture(
-                    switch (query) {
-                        case SystemQuery.ListBuckets q -> (R) new Reply.BucketsReply(List.of(bucket()), false);
-                        case SystemQuery.GetBucketDocument q -> {
-                            documents++;
-                            yield (R) new Reply.BucketDocumentReply(settings.revisionOf(q.kind()), document);
-                        }
-                        case BucketQuery.ListVersions q -> {
-                            pages++;
-                            yield group.ask(query);
-                        }
-                        default -> group.ask(query);
-                    });
-        } catch (RefusedException e) {
-            return CompletableFuture.failedFuture(e);
-        }
-    }
-
-    private Bucket bucket() {
-        return new Bucket(
-                TestGroup.BUCKET,
-                "b",
-                TestGroup.OWNER,
-                "us-east-1",
-                0,
-                Bucket.State.ACTIVE,
-                "",
-                List.of(new Partition(
-                        TestGroup.PARTITION.partition(), "", "", TestGroup.GROUP, TestGroup.PARTITION.epoch())),
-                settings);
-    }
-
-    @Override
-    public boolean leads(GroupId asked) {
-        return leads;
-    }
-
-    @Override
-    public List<GroupId> local() {
-        return List.of(TestGroup.GROUP);
-    }
-
-    @Override
-    public List<GroupId> all() {
-        return List.of(TestGroup.GROUP);
+        assertThat(metadata.calls(SystemQuery.GetBucketDocument.class)).hasSize(1);
     }
 }

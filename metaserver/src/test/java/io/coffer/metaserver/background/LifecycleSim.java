@@ -2,10 +2,7 @@ package io.coffer.metaserver.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.id.GroupId;
-import io.coffer.common.id.RequestId;
 import io.coffer.common.id.UploadId;
-import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.lifecycle.LifecycleFilter;
 import io.coffer.common.lifecycle.LifecycleRule;
@@ -16,9 +13,7 @@ import io.coffer.common.metadata.Bucket;
 import io.coffer.common.metadata.BucketCommand;
 import io.coffer.common.metadata.BucketQuery;
 import io.coffer.common.metadata.BucketSettings;
-import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.DocumentKind;
-import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.ObjectAttributes;
 import io.coffer.common.metadata.ObjectLock;
@@ -26,12 +21,11 @@ import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.Partition;
 import io.coffer.common.metadata.PartitionSettings;
 import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.RetentionMode;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.SystemCommand;
 import io.coffer.common.metadata.Upload;
 import io.coffer.common.metadata.VersionChange;
 import io.coffer.common.metadata.VersionLock;
@@ -39,10 +33,12 @@ import io.coffer.common.metadata.VersionSelector;
 import io.coffer.common.metadata.Versioning;
 import io.coffer.common.metadata.WriteCondition;
 import io.coffer.common.metadata.wire.LifecycleCodec;
+import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.machine.TestGroup;
+import io.coffer.metaserver.memory.LedGroups;
+import io.coffer.metaserver.memory.MemoryMetadata;
+import io.coffer.metaserver.memory.MetadataCall;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,10 +48,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Clients that write, delete, tag, lock and change rules, and leaders that apply the rules, come and go, and lose answers, on one thread
@@ -71,17 +67,13 @@ final class LifecycleSim {
     private static final List<String> KEYS = List.of("a", "ab", "abc", "b/1", "b/2");
     private static final List<String> PREFIXES = List.of("", "a", "ab", "b/", "c");
 
-    @TempDir(factory = MemoryTempDirFactory.class)
-    Path directory;
-
     @Test
     void onlyWhatTheRulesLetGoGoesAndAllOfIt() throws Exception {
         long seed = Long.getLong("seed", System.nanoTime());
         System.out.println("LifecycleSim -Dseed=" + seed);
         int removed = 0;
         for (int run = 0; run < RUNS; run++) {
-            Path own = Files.createTempDirectory(directory, "run");
-            try (Run simulation = new Run(own, new Random(seed + run))) {
+            try (Run simulation = new Run(new Random(seed + run))) {
                 simulation.simulate();
                 removed += simulation.removed;
             } catch (AssertionError e) {
@@ -91,12 +83,12 @@ final class LifecycleSim {
         assertThat(removed).as("removals in all runs").isGreaterThan(RUNS);
     }
 
-    private static final class Run implements MetadataClient, Groups, AutoCloseable {
+    private static final class Run implements AutoCloseable {
         private final Random random;
-        private final TestGroup group;
+        private final ManualTime time = new ManualTime(1_760_000_000_000L);
+        private final MemoryMetadata metadata = new MemoryMetadata(time);
         private final boolean locks;
         private final List<LifecycleEngine> leaders = new ArrayList<>();
-        private BucketSettings settings = BucketSettings.UNSET;
         private Versioning versioning = Versioning.UNVERSIONED;
         private long settingsRevision;
         private List<LifecycleRule> rules = List.of();
@@ -114,9 +106,11 @@ final class LifecycleSim {
         /** Of each leader in this span, which ends when all have done enough to have removed what they had found before it. */
         private final Map<LifecycleEngine, Integer> steps = new HashMap<>();
 
-        Run(Path directory, Random random) throws RefusedException {
+        Run(Random random) throws RefusedException {
             this.random = random;
-            group = TestGroup.bucket(directory);
+            metadata.given().unopenedBucket(bucket());
+            metadata.tell(TestGroup.GROUP, TestGroup.openPartition("", ""));
+            metadata.intercept(this::intercept);
             locks = random.nextInt(3) == 0;
             if (locks) {
                 apply(Versioning.ENABLED);
@@ -127,17 +121,20 @@ final class LifecycleSim {
         private void apply(Versioning now) throws RefusedException {
             versioning = now;
             settingsRevision++;
-            group.tell(new BucketCommand.ApplySettings(
-                    TestGroup.BUCKET,
-                    TestGroup.PARTITION.partition(),
-                    new PartitionSettings(now, locks ? new ObjectLock(true, null) : ObjectLock.OFF, settingsRevision)));
+            metadata.attempt(
+                    TestGroup.GROUP,
+                    new BucketCommand.ApplySettings(
+                            TestGroup.BUCKET,
+                            TestGroup.PARTITION.partition(),
+                            new PartitionSettings(
+                                    now, locks ? new ObjectLock(true, null) : ObjectLock.OFF, settingsRevision)));
         }
 
         private void lead() {
-            Calls calls = new Calls(this, group::nowMillis, random);
+            Calls calls = new Calls(metadata, time, random);
             leaders.add(new LifecycleEngine(
                     calls,
-                    this,
+                    new LedGroups(List.of(TestGroup.GROUP), TestGroup.GROUP::equals),
                     new LifecyclePace(Duration.ofMillis(DAY / 10), 1000, new LifecycleDay(DAY)),
                     new LifecycleTally()));
         }
@@ -152,7 +149,7 @@ final class LifecycleSim {
             faultRate = 0;
             clientsAct = false;
             for (int i = 0; i < 4; i++) {
-                group.pass(DAY);
+                time.advance(Duration.ofMillis(DAY));
                 // What a walk does lets others go: a marker is one more newer version, and may be alone later.
                 for (int walk = 0; walk < 4; walk++) {
                     note();
@@ -161,7 +158,7 @@ final class LifecycleSim {
                     while (leaders.getFirst().run() == Step.Progress.MORE) {}
                 }
             }
-            Map<Long, Set<LifecycleRemoval.Kind>> left = model().due(versions(), group.nowMillis());
+            Map<Long, Set<LifecycleRemoval.Kind>> left = model().due(versions(), time.millis());
             versions().forEach(version -> {
                 // A retention that is over may still hold: the lock clock is late after changes of the leader.
                 if (!version.attributes().lock().equals(VersionLock.NONE)) {
@@ -169,13 +166,13 @@ final class LifecycleSim {
                 }
             });
             assertThat(left).as("left over by %s", rules).isEmpty();
-            assertThat(model().dueUploads(uploads(), group.nowMillis())).isEmpty();
+            assertThat(model().dueUploads(uploads(), time.millis())).isEmpty();
         }
 
         private void step() throws Exception {
             switch (random.nextInt(12)) {
                 case 0, 1, 2 -> act();
-                case 3 -> group.pass(random.nextInt((int) DAY));
+                case 3 -> time.advance(Duration.ofMillis(random.nextInt((int) DAY)));
                 case 4 -> {
                     if (random.nextInt(4) == 0) {
                         changeLeader();
@@ -198,7 +195,7 @@ final class LifecycleSim {
             if (leaders.size() > 1 || random.nextBoolean()) {
                 leaders.removeFirst();
             }
-            group.changeLeader();
+            metadata.changeLeader(TestGroup.GROUP);
             lead();
         }
 
@@ -216,22 +213,24 @@ final class LifecycleSim {
                 dueUploads.clear();
                 steps.clear();
             }
-            model().due(versions(), group.nowMillis())
+            model().due(versions(), time.millis())
                     .forEach((version, kinds) -> due.merge(version, kinds, (a, b) -> {
                         a.addAll(b);
                         return a;
                     }));
-            dueUploads.addAll(model().dueUploads(uploads(), group.nowMillis()));
+            dueUploads.addAll(model().dueUploads(uploads(), time.millis()));
         }
 
         private List<ObjectVersion> versions() throws RefusedException {
-            return items(
-                    group.ask(new BucketQuery.ListVersions(TestGroup.PARTITION, "", "", "", null, 1000, true, null))
-                            .entries());
+            return items(metadata.ask(
+                            TestGroup.GROUP,
+                            new BucketQuery.ListVersions(TestGroup.PARTITION, "", "", "", null, 1000, true, null))
+                    .entries());
         }
 
         private List<Upload> uploads() throws RefusedException {
-            return items(group.ask(new BucketQuery.ListUploads(TestGroup.PARTITION, "", "", "", null, 1000))
+            return items(metadata.ask(
+                            TestGroup.GROUP, new BucketQuery.ListUploads(TestGroup.PARTITION, "", "", "", null, 1000))
                     .entries());
         }
 
@@ -251,7 +250,7 @@ final class LifecycleSim {
             try {
                 switch (random.nextInt(12)) {
                     case 0, 1, 2, 3 -> put();
-                    case 4 -> group.tell(TestGroup.delete(key(), null, versioning));
+                    case 4 -> metadata.attempt(TestGroup.GROUP, TestGroup.delete(key(), null, versioning));
                     case 5, 6 -> deleteVersion();
                     case 7 -> change(new VersionChange.Tags(tags()));
                     case 8 -> {
@@ -290,20 +289,22 @@ final class LifecycleSim {
             VersionLock lock = locks && random.nextInt(3) == 0
                     ? new VersionLock(
                             RetentionMode.COMPLIANCE,
-                            group.nowMillis() + 1 + random.nextInt(3 * (int) DAY),
+                            time.millis() + 1 + random.nextInt(3 * (int) DAY),
                             random.nextInt(4) == 0)
                     : VersionLock.NONE;
-            group.tell(new BucketCommand.PutObject(
-                    TestGroup.PARTITION,
-                    key(),
-                    TestGroup.OWNER,
-                    TestGroup.ETAG,
-                    bytes.length,
-                    null,
-                    ObjectAttributes.EMPTY.withTags(tags()).withLock(lock),
-                    new Payload.Inline(ByteBuffer.wrap(bytes)),
-                    WriteCondition.NONE,
-                    versioning));
+            metadata.attempt(
+                    TestGroup.GROUP,
+                    new BucketCommand.PutObject(
+                            TestGroup.PARTITION,
+                            key(),
+                            TestGroup.OWNER,
+                            TestGroup.ETAG,
+                            bytes.length,
+                            null,
+                            ObjectAttributes.EMPTY.withTags(tags()).withLock(lock),
+                            new Payload.Inline(ByteBuffer.wrap(bytes)),
+                            WriteCondition.NONE,
+                            versioning));
         }
 
         private @Nullable ObjectVersion anyVersion() throws RefusedException {
@@ -314,15 +315,22 @@ final class LifecycleSim {
         private void deleteVersion() throws RefusedException {
             ObjectVersion version = anyVersion();
             if (version != null) {
-                group.tell(TestGroup.delete(version.key(), new VersionSelector.Exact(version.version()), versioning));
+                metadata.attempt(
+                        TestGroup.GROUP,
+                        TestGroup.delete(version.key(), new VersionSelector.Exact(version.version()), versioning));
             }
         }
 
         private void change(VersionChange change) throws RefusedException {
             ObjectVersion version = anyVersion();
             if (version != null) {
-                group.tell(new BucketCommand.ChangeVersion(
-                        TestGroup.PARTITION, version.key(), new VersionSelector.Exact(version.version()), change));
+                metadata.attempt(
+                        TestGroup.GROUP,
+                        new BucketCommand.ChangeVersion(
+                                TestGroup.PARTITION,
+                                version.key(),
+                                new VersionSelector.Exact(version.version()),
+                                change));
             }
         }
 
@@ -330,18 +338,21 @@ final class LifecycleSim {
             List<Upload> all = uploads();
             if (!all.isEmpty() && random.nextBoolean()) {
                 Upload upload = all.get(random.nextInt(all.size()));
-                group.tell(new BucketCommand.AbortUpload(TestGroup.PARTITION, upload.key(), upload.id()));
+                metadata.attempt(
+                        TestGroup.GROUP, new BucketCommand.AbortUpload(TestGroup.PARTITION, upload.key(), upload.id()));
             } else {
-                UploadId id = group.upload();
-                group.tell(new BucketCommand.CreateUpload(
-                        TestGroup.PARTITION,
-                        key(),
-                        id,
-                        TestGroup.OWNER,
-                        TestGroup.OWNER,
-                        ObjectAttributes.EMPTY,
-                        null,
-                        null));
+                UploadId id = UploadId.create(time.millis(), random);
+                metadata.attempt(
+                        TestGroup.GROUP,
+                        new BucketCommand.CreateUpload(
+                                TestGroup.PARTITION,
+                                key(),
+                                id,
+                                TestGroup.OWNER,
+                                TestGroup.OWNER,
+                                ObjectAttributes.EMPTY,
+                                null,
+                                null));
             }
         }
 
@@ -351,7 +362,10 @@ final class LifecycleSim {
                 changed.add(rule("r" + i));
             }
             rules = List.copyOf(changed);
-            settings = settings.withDocument(DocumentKind.LIFECYCLE, !rules.isEmpty());
+            metadata.tell(new SystemCommand.SetBucketDocument(
+                    TestGroup.BUCKET,
+                    DocumentKind.LIFECYCLE,
+                    rules.isEmpty() ? null : LifecycleCodec.encode(new LifecycleRules(rules, false))));
         }
 
         private LifecycleRule rule(String id) {
@@ -364,7 +378,7 @@ final class LifecycleSim {
             boolean plain = filter.tags().isEmpty() && !filter.hasSizes();
             Expiration expiration = switch (random.nextInt(4)) {
                 case 0 -> new Expiration.AfterDays(days);
-                case 1 -> new Expiration.OnDate((group.nowMillis() / DAY + random.nextInt(5) - 1) * DAY);
+                case 1 -> new Expiration.OnDate((time.millis() / DAY + random.nextInt(5) - 1) * DAY);
                 case 2 -> plain ? new Expiration.LoneMarker(random.nextInt(4) > 0) : null;
                 default -> null;
             };
@@ -380,21 +394,23 @@ final class LifecycleSim {
 
         // What leaders call
 
-        @Override
-        @SuppressWarnings("unchecked")
-        public <R extends Reply> CompletableFuture<R> submit(GroupId to, RequestId request, Command<R> command) {
+        /** Clients act inside each call of a leader; the call or its answer may be lost; what a command has done is checked. */
+        private CompletableFuture<Reply> intercept(MetadataCall call, Supplier<CompletableFuture<Reply>> proceed) {
             try {
                 meanwhile();
                 if (random.nextDouble() < faultRate) {
                     return CompletableFuture.failedFuture(new MetadataUnavailableException("before", null));
                 }
+                if (!call.isCommand()) {
+                    return proceed.get();
+                }
                 List<ObjectVersion> before = versions();
                 List<Upload> uploadsBefore = uploads();
-                R reply = group.tell(request, command);
+                CompletableFuture<Reply> reply = proceed.get();
                 check(before, uploadsBefore);
                 return random.nextDouble() < faultRate
                         ? CompletableFuture.failedFuture(new MetadataUnavailableException("after", null))
-                        : CompletableFuture.completedFuture(reply);
+                        : reply;
             } catch (RefusedException e) {
                 return CompletableFuture.failedFuture(e);
             }
@@ -423,7 +439,7 @@ final class LifecycleSim {
                     continue;
                 }
                 removed++;
-                assertThat(version.attributes().lock().forbidsDeletion(group.nowMillis(), false))
+                assertThat(version.attributes().lock().forbidsDeletion(time.millis(), false))
                         .as("locked: %s", version)
                         .isFalse();
                 // A null marker takes the place of the null version, wherever that is.
@@ -461,34 +477,6 @@ final class LifecycleSim {
                     || wasDue.getOrDefault(sequence, Set.of()).contains(kind);
         }
 
-        @Override
-        @SuppressWarnings("unchecked")
-        public <R extends Reply> CompletableFuture<R> query(GroupId to, Query<R> query) {
-            try {
-                meanwhile();
-                if (random.nextDouble() < faultRate) {
-                    return CompletableFuture.failedFuture(new MetadataUnavailableException("no leader", null));
-                }
-                return CompletableFuture.completedFuture(to.isSystem() ? (R) system(query) : group.ask(query));
-            } catch (RefusedException e) {
-                return CompletableFuture.failedFuture(e);
-            }
-        }
-
-        private Reply system(Query<?> query) throws RefusedException {
-            return switch (query) {
-                case SystemQuery.ListBuckets q -> new Reply.BucketsReply(List.of(bucket()), false);
-                case SystemQuery.GetBucketDocument q -> {
-                    if (rules.isEmpty()) {
-                        throw new RefusedException(Refusal.NO_SUCH_DOCUMENT);
-                    }
-                    yield new Reply.BucketDocumentReply(
-                            settings.revisionOf(q.kind()), LifecycleCodec.encode(new LifecycleRules(rules, false)));
-                }
-                default -> throw new AssertionError("unexpected " + query);
-            };
-        }
-
         private Bucket bucket() {
             return new Bucket(
                     TestGroup.BUCKET,
@@ -500,27 +488,12 @@ final class LifecycleSim {
                     "",
                     List.of(new Partition(
                             TestGroup.PARTITION.partition(), "", "", TestGroup.GROUP, TestGroup.PARTITION.epoch())),
-                    settings);
-        }
-
-        @Override
-        public boolean leads(GroupId asked) {
-            return asked.equals(TestGroup.GROUP);
-        }
-
-        @Override
-        public List<GroupId> local() {
-            return List.of(TestGroup.GROUP);
-        }
-
-        @Override
-        public List<GroupId> all() {
-            return List.of(TestGroup.GROUP);
+                    BucketSettings.UNSET);
         }
 
         @Override
         public void close() {
-            group.close();
+            metadata.close();
         }
     }
 }

@@ -8,9 +8,11 @@ import io.coffer.common.metadata.Heartbeat;
 import io.coffer.common.metadata.SystemCommand.SetNodeState;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.ManualTime;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -20,9 +22,13 @@ final class NodeWatchTest {
     private static final Duration LOST_AFTER = Duration.ofSeconds(60);
 
     private final ManualTime time = new ManualTime(1_800_000_000_000L);
-    private final FakeCluster cluster = new FakeCluster(time, 1);
+
+    @AutoClose
+    private final MemoryCluster cluster = new MemoryCluster(time, 1);
+
+    private final MemoryMetadata metadata = cluster.metadata;
     private final Heartbeats heartbeats = new Heartbeats(time, new ClusterClock(time));
-    private final NodeWatch watch = new NodeWatch(cluster.calls(), cluster, heartbeats, time, LOST_AFTER);
+    private final NodeWatch watch = new NodeWatch(cluster.calls(), cluster.groups, heartbeats, time, LOST_AFTER);
 
     @BeforeEach
     void twoNodes() throws Exception {
@@ -32,7 +38,7 @@ final class NodeWatchTest {
     }
 
     private void register(NodeId id) {
-        cluster.nodes.put(id, new Node(id, "site/rack/host", "host:1"));
+        metadata.given().node(new Node(id, "site/rack/host", "host:1"));
     }
 
     private void pass(Duration duration, NodeId... heard) throws Exception {
@@ -46,13 +52,13 @@ final class NodeWatchTest {
     }
 
     private Node.State state(NodeId node) {
-        return cluster.nodes.get(node).state();
+        return metadata.map().nodes().get(node).state();
     }
 
     @Test
     void nothingIsCommittedWhileHeartbeatsArrive() throws Exception {
         pass(Duration.ofMinutes(2), A, B);
-        assertThat(cluster.told).isEmpty();
+        assertThat(metadata.commands()).isEmpty();
     }
 
     @Test
@@ -68,7 +74,7 @@ final class NodeWatchTest {
         assertThat(state(B)).isEqualTo(Node.State.LOST);
         pass(Duration.ofMillis(500), A, B);
         assertThat(state(B)).isEqualTo(Node.State.UP);
-        assertThat(cluster.told)
+        assertThat(metadata.commands())
                 .containsExactly(
                         new SetNodeState(B, Node.State.DOWN),
                         new SetNodeState(B, Node.State.LOST),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
@@ -16,11 +17,13 @@ import io.coffer.common.metadata.ExtentSlice;
 import io.coffer.common.metadata.HeldOrphans;
 import io.coffer.common.metadata.HeldOrphans.Reason;
 import io.coffer.common.time.ManualTime;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -40,14 +43,18 @@ final class OrphanCollectorTest {
     private static final Duration MIN_AGE = Limits.COMMIT_LIMIT.plusHours(1);
 
     private final ManualTime time = new ManualTime(1_800_000_000_000L);
-    private final FakeCluster cluster = new FakeCluster(time, 2);
+
+    @AutoClose
+    private final MemoryCluster cluster = new MemoryCluster(time, 2);
+
+    private final MemoryMetadata metadata = cluster.metadata;
     private final Chunks chunks = new Chunks(cluster);
     private final Random random = new Random(3);
     private OrphanCollector collector = collector();
 
     private OrphanCollector collector() {
         Calls calls = cluster.calls();
-        return OrphanCollector.ofAll(calls, chunks, cluster, time, MIN_AGE, new OrphanNotes(calls));
+        return OrphanCollector.ofAll(calls, chunks, cluster.groups, time, MIN_AGE, new OrphanNotes(calls));
     }
 
     @BeforeEach
@@ -55,7 +62,7 @@ final class OrphanCollectorTest {
         cluster.found();
         cluster.addDisk(NODE, FIRST);
         cluster.addDisk(NODE, SECOND);
-        cluster.volumes.put(VOLUME.id(), VOLUME);
+        metadata.given().volume(VOLUME);
     }
 
     private ExtentId orphan() {
@@ -66,7 +73,7 @@ final class OrphanCollectorTest {
 
     private ExtentId committed(GroupId group) {
         ExtentId extent = orphan();
-        cluster.groups.get(group).referenced.add(extent);
+        metadata.given().usedExtent(new ExtentSlice(extent, VOLUME.id(), group, 1, 0, 1));
         return extent;
     }
 
@@ -107,10 +114,7 @@ final class OrphanCollectorTest {
     void chunksAboutToBeReclaimedAreLeftToTheReclaimer() throws Exception {
         committed(2);
         ExtentId extent = orphan();
-        cluster.groups
-                .get(TWO)
-                .due
-                .put(extent, new FakeCluster.Due(new ExtentSlice(extent, VOLUME.id(), TWO, 1, 0, 1), time.millis()));
+        metadata.given().releasedExtent(new ExtentSlice(extent, VOLUME.id(), TWO, 1, 0, 1), time.millis());
         time.advance(Duration.ofHours(26));
         pass();
         assertThat(on(FIRST)).hasSize(3).contains(extent);
@@ -143,7 +147,7 @@ final class OrphanCollectorTest {
     void extentsThatMayStillBeCommittedAreNeverLookedAt() {
         Calls calls = cluster.calls();
         assertThatThrownBy(() -> OrphanCollector.ofAll(
-                        calls, chunks, cluster, time, Limits.COMMIT_LIMIT, new OrphanNotes(calls)))
+                        calls, chunks, cluster.groups, time, Limits.COMMIT_LIMIT, new OrphanNotes(calls)))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -166,7 +170,7 @@ final class OrphanCollectorTest {
 
         cluster.allowOrphans();
         Calls calls = cluster.calls();
-        collector = OrphanCollector.ofAllowed(calls, chunks, cluster, time, MIN_AGE, new OrphanNotes(calls));
+        collector = OrphanCollector.ofAllowed(calls, chunks, cluster.groups, time, MIN_AGE, new OrphanNotes(calls));
         pass();
         assertThat(on(FIRST)).hasSize(2);
         assertThat(on(SECOND)).hasSize(2);
@@ -189,7 +193,7 @@ final class OrphanCollectorTest {
         time.advance(Duration.ofHours(26));
         pass();
         cluster.allowOrphans();
-        cluster.groups.values().forEach(group -> group.referenced.clear());
+        cluster.groups.all().forEach(metadata::lose);
         for (int i = 0; i < 20; i++) {
             orphan();
         }
@@ -242,14 +246,13 @@ final class OrphanCollectorTest {
     @Test
     void metadataRestoredFromAnOldCopyDeleteNothing() throws Exception {
         committed(100);
-        cluster.revision = 50; // the copy
-        ExtentId since = committed(ONE);
+        metadata.given().mapRevision(50); // the copy
+        orphan(); // committed after the copy was made
         cluster.obeyedRevision = 70;
         time.advance(Duration.ofHours(30));
-        cluster.groups.get(ONE).referenced.remove(since);
         pass();
         // By now the restored metadata have overtaken what the disks had seen.
-        cluster.revision = 100;
+        metadata.given().mapRevision(100);
         time.advance(Duration.ofHours(30));
         collector = collector();
         pass();
@@ -265,9 +268,10 @@ final class OrphanCollectorTest {
         assertThat(on(FIRST)).as("what is newer than the restored metadata").hasSize(100);
     }
 
+    /** The disks register again afterwards. */
     private void loseMetadata() {
-        cluster.accounts.clear();
-        cluster.documents.clear();
-        cluster.groups.values().forEach(group -> group.referenced.clear());
+        ClusterMap map = metadata.map();
+        cluster.loseMetadata();
+        metadata.given().map(map);
     }
 }

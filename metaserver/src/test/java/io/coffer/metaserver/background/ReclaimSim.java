@@ -10,10 +10,21 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.BucketCommand;
 import io.coffer.common.metadata.ExtentSlice;
 import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.Partition;
+import io.coffer.common.metadata.Payload;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Versioning;
+import io.coffer.common.metadata.WriteCondition;
 import io.coffer.common.time.ManualTime;
 import io.coffer.common.time.WallClock;
+import io.coffer.metaserver.machine.TestGroup;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.MemoryMetadata;
+import io.coffer.metaserver.memory.MetadataCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +34,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -41,14 +53,19 @@ final class ReclaimSim {
         long seed = Long.getLong("seed", System.nanoTime());
         System.out.println("ReclaimSim -Dseed=" + seed);
         for (int run = 0; run < RUNS; run++) {
-            new Run(new Random(seed + run)).simulate();
+            Run next = new Run(new Random(seed + run));
+            try (next.cluster) {
+                next.simulate();
+            }
         }
     }
 
     private static final class Run {
         final Random random;
         final ManualTime time = new ManualTime(1_800_000_000_000L);
-        final FakeCluster cluster = new FakeCluster(time, 2);
+        final MemoryCluster cluster = new MemoryCluster(time, 2);
+        final MemoryMetadata metadata = cluster.metadata;
+        final PartReleaser releaser = new PartReleaser(cluster.calls(), cluster.groups);
         final List<Volume> volumes = new ArrayList<>();
         final List<Upload> uploads = new ArrayList<>();
         final Map<ExtentId, Upload> committed = new HashMap<>();
@@ -80,29 +97,30 @@ final class ReclaimSim {
                         Volume.State.OPEN,
                         List.of(members.get(i), members.get((i + 1) % 3)));
                 volumes.add(volume);
-                cluster.volumes.put(volume.id(), volume);
+                metadata.given().volume(volume);
             }
-            cluster.faults = new FakeCluster.Faults() {
-                @Override
-                public boolean fails() {
-                    return random.nextDouble() < faultRate;
-                }
-
-                @Override
-                public boolean afterwards() {
-                    return random.nextBoolean();
-                }
-            };
+            for (GroupId group : cluster.groups.all()) {
+                metadata.tell(
+                        group,
+                        new BucketCommand.OpenPartition(
+                                TestGroup.BUCKET, new Partition(TestGroup.PARTITION.partition(), "", "", group, 1)));
+            }
+            cluster.diskCallFails = () -> random.nextDouble() < faultRate;
+            Predicate<MetadataCall> sometimes = call -> random.nextDouble() < faultRate / 2;
+            metadata.intercept(Interceptor.unavailable()
+                    .when(sometimes)
+                    .andThen(Interceptor.losingAnswers().when(sometimes)));
             restart();
         }
 
         private void restart() {
             Chunks chunks = new Chunks(cluster);
-            reclaimer = new Reclaimer(cluster.calls(), chunks, cluster, skewed);
+            reclaimer = new Reclaimer(cluster.calls(), chunks, cluster.groups, skewed);
             Calls calls = cluster.calls();
             OrphanNotes notes = new OrphanNotes(calls);
-            collector = OrphanCollector.ofAll(calls, chunks, cluster, skewed, COMMIT_LIMIT.plusHours(1), notes);
-            allowed = OrphanCollector.ofAllowed(calls, chunks, cluster, skewed, COMMIT_LIMIT.plusHours(1), notes);
+            collector = OrphanCollector.ofAll(calls, chunks, cluster.groups, skewed, COMMIT_LIMIT.plusHours(1), notes);
+            allowed =
+                    OrphanCollector.ofAllowed(calls, chunks, cluster.groups, skewed, COMMIT_LIMIT.plusHours(1), notes);
         }
 
         void simulate() throws Exception {
@@ -113,6 +131,8 @@ final class ReclaimSim {
             }
             faultRate = 0;
             time.advance(Duration.ofHours(27));
+            while (releaser.run() == Step.Progress.MORE) {}
+            time.advance(Duration.ofSeconds(1));
             for (int round = 0; round < 2; round++) {
                 while (reclaimer.run() == Step.Progress.MORE) {}
                 while (collector.run() == Step.Progress.MORE) {}
@@ -124,8 +144,8 @@ final class ReclaimSim {
             Set<ExtentId> stored = new HashSet<>();
             cluster.chunks.values().forEach(disk -> stored.addAll(disk.keySet()));
             assertThat(stored).isEqualTo(committed.keySet());
-            assertThat(cluster.groups.values())
-                    .allSatisfy(group -> assertThat(group.due).isEmpty());
+            assertThat(cluster.groups.all())
+                    .allSatisfy(group -> assertThat(cluster.released(group)).isEmpty());
         }
 
         private void step() throws InterruptedException {
@@ -134,7 +154,10 @@ final class ReclaimSim {
                 case 3, 4 -> commit();
                 case 5 -> delete();
                 case 6 -> time.advance(Duration.ofMinutes(random.nextInt(600)));
-                case 7 -> background(reclaimer);
+                case 7 -> {
+                    background(releaser);
+                    background(reclaimer);
+                }
                 case 8 -> background(collector);
                 default -> restart();
             }
@@ -153,9 +176,16 @@ final class ReclaimSim {
                 return;
             }
             Upload upload = uploads.remove(random.nextInt(uploads.size()));
-            if (time.millis() - upload.extent().birthMillis() <= COMMIT_LIMIT.toMillis()) {
-                cluster.groups.get(upload.group()).referenced.add(upload.extent());
+            Payload content = new Payload.Extents(
+                    List.of(new ExtentSlice(upload.extent(), upload.volume().id(), upload.group(), 1, 0, 1)));
+            try {
+                metadata.attempt(
+                        upload.group(),
+                        TestGroup.put(
+                                upload.extent().toString(), 1, content, WriteCondition.NONE, Versioning.UNVERSIONED));
                 committed.put(upload.extent(), upload);
+            } catch (RefusedException e) {
+                assertThat(e.refusal()).isEqualTo(Refusal.EXTENT_TOO_OLD);
             }
         }
 
@@ -166,13 +196,7 @@ final class ReclaimSim {
             List<Upload> all = new ArrayList<>(committed.values());
             Upload upload = all.get(random.nextInt(all.size()));
             committed.remove(upload.extent());
-            FakeCluster.Extents group = cluster.groups.get(upload.group());
-            group.referenced.remove(upload.extent());
-            group.due.put(
-                    upload.extent(),
-                    new FakeCluster.Due(
-                            new ExtentSlice(upload.extent(), upload.volume().id(), upload.group(), 1, 0, 1),
-                            time.millis() + Duration.ofMinutes(15).toMillis()));
+            metadata.tell(upload.group(), TestGroup.delete(upload.extent().toString(), null, Versioning.UNVERSIONED));
         }
 
         private static void background(Step step) throws InterruptedException {
@@ -180,7 +204,7 @@ final class ReclaimSim {
                 step.run();
             } catch (MetadataUnavailableException e) {
                 // as the loop does: it is tried again
-            } catch (io.coffer.common.metadata.RefusedException e) {
+            } catch (RefusedException e) {
                 throw new AssertionError(e);
             }
         }

@@ -12,9 +12,16 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.BucketCommand;
 import io.coffer.common.metadata.BucketCommand.ForgetExtents;
 import io.coffer.common.metadata.ExtentSlice;
+import io.coffer.common.metadata.Partition;
+import io.coffer.common.metadata.Payload;
+import io.coffer.common.metadata.Versioning;
+import io.coffer.common.metadata.WriteCondition;
 import io.coffer.common.time.ManualTime;
+import io.coffer.metaserver.machine.TestGroup;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,16 +49,20 @@ final class ReclaimTest {
     private static final GroupId TWO = new GroupId(2);
 
     private final ManualTime time = new ManualTime(1_800_000_000_000L);
-    private final FakeCluster cluster = new FakeCluster(time, 2);
+
+    @AutoClose
+    private final MemoryCluster cluster = new MemoryCluster(time, 2);
+
+    private final MemoryMetadata metadata = cluster.metadata;
     private final Chunks chunks = new Chunks(cluster);
-    private final Reclaimer reclaimer = new Reclaimer(cluster.calls(), chunks, cluster, time);
+    private final Reclaimer reclaimer = new Reclaimer(cluster.calls(), chunks, cluster.groups, time);
     private final Random random = new Random(3);
 
     @BeforeEach
     void addVolume() {
         cluster.addDisk(NODE, FIRST);
         cluster.addDisk(NODE, SECOND);
-        cluster.volumes.put(VOLUME.id(), VOLUME);
+        metadata.given().volume(VOLUME);
     }
 
     private ExtentId written() {
@@ -61,14 +73,10 @@ final class ReclaimTest {
 
     private ExtentId removed(GroupId group) {
         ExtentId extent = written();
-        cluster.groups
-                .get(group)
-                .due
-                .put(
-                        extent,
-                        new FakeCluster.Due(
-                                new ExtentSlice(extent, VOLUME.id(), group, 1, 0, 1),
-                                time.millis() + Duration.ofMinutes(15).toMillis()));
+        metadata.given()
+                .releasedExtent(
+                        new ExtentSlice(extent, VOLUME.id(), group, 1, 0, 1),
+                        time.millis() + Duration.ofMinutes(15).toMillis());
         return extent;
     }
 
@@ -81,8 +89,8 @@ final class ReclaimTest {
         reclaimer.run();
         assertThat(cluster.chunks.get(FIRST)).isEmpty();
         assertThat(cluster.chunks.get(SECOND)).isEmpty();
-        assertThat(cluster.groups.get(ONE).due).isEmpty();
-        assertThat(cluster.told).containsExactly(new ForgetExtents(List.of(extent)));
+        assertThat(cluster.released(ONE)).isEmpty();
+        assertThat(metadata.commands()).containsExactly(new ForgetExtents(List.of(extent)));
     }
 
     @Test
@@ -92,8 +100,8 @@ final class ReclaimTest {
         time.advance(Duration.ofMinutes(16));
         cluster.leads = TWO::equals;
         reclaimer.run();
-        assertThat(cluster.groups.get(ONE).due).hasSize(1);
-        assertThat(cluster.groups.get(TWO).due).isEmpty();
+        assertThat(cluster.released(ONE)).hasSize(1);
+        assertThat(cluster.released(TWO)).isEmpty();
     }
 
     @Test
@@ -103,9 +111,9 @@ final class ReclaimTest {
         }
         time.advance(Duration.ofMinutes(16));
         assertThat(reclaimer.run()).isEqualTo(Step.Progress.MORE);
-        assertThat(cluster.groups.get(ONE).due).hasSize(5);
+        assertThat(cluster.released(ONE)).hasSize(5);
         assertThat(reclaimer.run()).isEqualTo(Step.Progress.DONE);
-        assertThat(cluster.groups.get(ONE).due).isEmpty();
+        assertThat(cluster.released(ONE)).isEmpty();
     }
 
     @Test
@@ -125,31 +133,31 @@ final class ReclaimTest {
         CountDownLatch end = new CountDownLatch(1);
         cluster.hang = disk -> {
             if (disk.equals(SECOND)) {
-                FakeCluster.hangUntil(end);
+                MemoryCluster.hangUntil(end);
             }
         };
         ExtentId waiting = removed(ONE);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             try {
                 Reclaimer patient = new Reclaimer(
-                        cluster.calls(), new Chunks(cluster, threads, Duration.ofMillis(200)), cluster, time);
+                        cluster.calls(), new Chunks(cluster, threads, Duration.ofMillis(200)), cluster.groups, time);
                 time.advance(Duration.ofMinutes(16));
                 patient.run();
                 assertThat(cluster.chunks.get(FIRST)).isEmpty();
-                assertThat(cluster.groups.get(ONE).due).containsOnlyKeys(waiting);
+                assertThat(cluster.released(ONE)).containsExactly(waiting);
                 removed(ONE);
                 time.advance(Duration.ofMinutes(16));
                 while (patient.run() == Step.Progress.MORE) {}
                 assertThat(cluster.deletions).containsOnlyOnce(SECOND);
                 assertThat(cluster.chunks.get(FIRST)).isEmpty();
-                assertThat(cluster.groups.get(ONE).due).hasSize(2);
+                assertThat(cluster.released(ONE)).hasSize(2);
             } finally {
                 end.countDown();
             }
             await().until(() -> {
                 time.advance(Duration.ofMinutes(11));
                 reclaimer.run();
-                return cluster.groups.get(ONE).due.isEmpty();
+                return cluster.released(ONE).isEmpty();
             });
         }
         assertThat(cluster.chunks.get(SECOND)).isEmpty();
@@ -164,7 +172,7 @@ final class ReclaimTest {
         }
         time.advance(Duration.ofMinutes(16));
         reclaimer.run();
-        assertThat(cluster.groups.get(ONE).due).hasSize(waiting.size());
+        assertThat(cluster.released(ONE)).hasSize(waiting.size());
         cluster.broken.clear();
         removed(ONE);
         time.advance(Duration.ofMinutes(16));
@@ -172,7 +180,7 @@ final class ReclaimTest {
         while (reclaimer.run() == Step.Progress.MORE) {
             time.advance(Duration.ofMillis(1));
         }
-        assertThat(cluster.groups.get(ONE).due).isEmpty();
+        assertThat(cluster.released(ONE)).isEmpty();
         assertThat(cluster.chunks.get(SECOND)).isEmpty();
     }
 
@@ -186,10 +194,10 @@ final class ReclaimTest {
         ExtentId other = removed(ONE);
         time.advance(Duration.ofMinutes(1));
         reclaimer.run();
-        assertThat(cluster.groups.get(ONE).due).hasSize(2);
+        assertThat(cluster.released(ONE)).hasSize(2);
         time.advance(Duration.ofMinutes(16));
         reclaimer.run();
-        assertThat(cluster.groups.get(ONE).due).isEmpty();
+        assertThat(cluster.released(ONE)).isEmpty();
         assertThat(cluster.chunks.get(FIRST)).doesNotContainKey(other);
     }
 
@@ -199,16 +207,23 @@ final class ReclaimTest {
         removed(ONE);
         time.advance(Duration.ofMinutes(16));
         reclaimer.run();
-        assertThat(cluster.groups.get(ONE).due).isEmpty();
+        assertThat(cluster.released(ONE)).isEmpty();
         assertThat(cluster.chunks.get(FIRST)).isEmpty();
     }
 
     @Test
     void partsAreReleasedWhileThereAreAny() throws Exception {
-        PartReleaser releaser = new PartReleaser(cluster.calls(), cluster);
-        cluster.groups.get(TWO).partsToRelease = Limits.RELEASED_PER_STEP + 1;
+        PartReleaser releaser = new PartReleaser(cluster.calls(), cluster.groups);
+        Partition partition = new Partition(TestGroup.PARTITION.partition(), "", "", TWO, 1);
+        metadata.tell(TWO, new BucketCommand.OpenPartition(TestGroup.BUCKET, partition));
+        for (int i = 0; i <= Limits.RELEASED_PER_STEP; i++) {
+            Payload content = new Payload.Extents(List.of(new ExtentSlice(written(), VOLUME.id(), TWO, 1, 0, 1)));
+            metadata.tell(TWO, TestGroup.put("k", 1, content, WriteCondition.NONE, Versioning.UNVERSIONED));
+            metadata.tell(TWO, TestGroup.delete("k", null, Versioning.UNVERSIONED));
+        }
+        time.advance(Duration.ofMinutes(16));
         assertThat(releaser.run()).isEqualTo(Step.Progress.MORE);
         assertThat(releaser.run()).isEqualTo(Step.Progress.DONE);
-        assertThat(cluster.groups.get(TWO).partsToRelease).isZero();
+        assertThat(cluster.released(TWO)).hasSize(Limits.RELEASED_PER_STEP + 1);
     }
 }

@@ -10,6 +10,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.consensus.MemberStatus;
 import io.coffer.metaserver.consensus.Peer;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,16 +38,19 @@ final class SlowGroupTest {
     private final AtomicInteger slowChanges = new AtomicInteger();
     private final CountDownLatch slow = new CountDownLatch(1);
     private final ExecutorService movers = Executors.newCachedThreadPool();
-    private final FakeCluster cluster = new FakeCluster(new ManualTime(0), 0);
+
+    @AutoClose
+    private final MemoryCluster cluster = new MemoryCluster(new ManualTime(0), 0);
+
+    private final MemoryMetadata metadata = cluster.metadata;
     private final GroupMembership membership =
-            new GroupMembership(cluster.calls(), cluster, Host::new, 0, movers, Duration.ZERO);
+            new GroupMembership(cluster.calls(), cluster.groups, Host::new, 0, movers, Duration.ZERO);
 
     @BeforeEach
     void aMetaserverWasAdded() {
         for (NodeId id : List.of(OLD, NEW)) {
-            cluster.nodes.put(
-                    id,
-                    new Node(
+            metadata.given()
+                    .node(new Node(
                             id,
                             Node.Role.METASERVER,
                             "meta-" + id,
@@ -56,8 +61,8 @@ final class SlowGroupTest {
                             false));
         }
         for (GroupId group : List.of(SLOW, QUICK)) {
-            cluster.metadataGroups.add(
-                    new MetadataGroup(group, group.equals(SLOW) ? List.of(OLD, NEW) : List.of(NEW, OLD)));
+            metadata.given()
+                    .group(new MetadataGroup(group, group.equals(SLOW) ? List.of(OLD, NEW) : List.of(NEW, OLD)));
             members.put(group, List.of(new Peer(OLD, "host:1")));
         }
     }
@@ -137,7 +142,7 @@ final class SlowGroupTest {
             assertThat(members.get(QUICK)).hasSize(2);
         });
         assertThat(slowChanges).hasValue(1);
-        assertThat(cluster.map().groups().get(SLOW).behind()).containsExactly(NEW);
+        assertThat(metadata.map().groups().get(SLOW).behind()).containsExactly(NEW);
         slow.countDown();
         await().until(() -> members.get(SLOW).size() == 2);
     }

@@ -3,45 +3,31 @@ package io.coffer.gateway.s3.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.id.GroupId;
-import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.Account;
-import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.MetadataClient;
-import io.coffer.common.metadata.Query;
-import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.SystemCommand;
 import io.coffer.gateway.access.policy.PrincipalName;
 import io.coffer.gateway.client.MetadataService;
+import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class KnownAccountsTest {
     private static final Account ANN = account("000000000001", "ann", "one@example.org");
     private static final Account BEN = account("000000000002", "ben", "one@example.org");
 
-    private final SystemGroup group = new SystemGroup();
+    @AutoClose
+    private final MemoryMetadata group = new MemoryMetadata(() -> 0);
+
     private final KnownAccounts accounts = new KnownAccounts(new MetadataService(
             group, () -> Instant.ofEpochMilli(0), () -> new SplittableRandom(1), Duration.ofSeconds(1)));
 
-    private static final class SystemGroup implements MetadataClient {
-        List<Account> accounts = List.of(ANN);
-        int asked;
-
-        @Override
-        public <R extends Reply> CompletableFuture<R> submit(GroupId g, RequestId request, Command<R> command) {
-            throw new AssertionError("nothing is changed");
-        }
-
-        @Override
-        @SuppressWarnings("unchecked")
-        public <R extends Reply> CompletableFuture<R> query(GroupId g, Query<R> query) {
-            asked++;
-            return CompletableFuture.completedFuture((R) new Reply.AccountsReply(accounts));
-        }
+    @BeforeEach
+    void createAnn() {
+        group.given().account(ANN);
     }
 
     private static Account account(String id, String name, String email) {
@@ -51,9 +37,10 @@ class KnownAccountsTest {
     @Test
     void anAddressThatChangedHandsIsItsNewOwners() throws Exception {
         assertThat(accounts.now().withEmail("one@example.org")).containsExactly(ANN);
-        group.accounts = List.of(BEN);
+        group.tell(new SystemCommand.DeleteAccount(ANN.id()));
+        group.given().account(BEN);
         assertThat(accounts.now().withEmail("ONE@example.org")).containsExactly(BEN);
-        group.accounts = List.of(ANN, BEN);
+        group.given().account(ANN);
         assertThat(accounts.now().withEmail("one@example.org"))
                 .as("whom a grant means isn't clear then")
                 .hasSize(2);
@@ -63,18 +50,18 @@ class KnownAccountsTest {
     void aPolicyCannotNameWhoIsGone() throws Exception {
         PrincipalName ann = new PrincipalName.OfAccount(ANN.id());
         assertThat(accounts.now().knows(ann)).isTrue();
-        group.accounts = List.of();
+        group.tell(new SystemCommand.DeleteAccount(ANN.id()));
         assertThat(accounts.now().knows(ann)).isFalse();
     }
 
     @Test
     void aListCostsOneQuestionHoweverManyItNames() throws Exception {
         KnownAccounts.Now now = accounts.now();
-        assertThat(group.asked).isZero();
+        assertThat(group.calls()).isEmpty();
         for (int i = 0; i < 10; i++) {
             now.withEmail("one@example.org");
             now.withCanonicalId("nobody");
         }
-        assertThat(group.asked).isEqualTo(1);
+        assertThat(group.calls()).hasSize(1);
     }
 }

@@ -1,0 +1,293 @@
+package io.coffer.metaserver.background;
+
+import io.coffer.common.chunk.ChunkAddress;
+import io.coffer.common.chunk.ChunkDescriptor;
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.ChunkPage;
+import io.coffer.common.chunk.ChunkStore;
+import io.coffer.common.chunk.ChunkStores;
+import io.coffer.common.chunk.ChunkWriter;
+import io.coffer.common.chunk.Deletion;
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.Bucket;
+import io.coffer.common.metadata.BucketQuery;
+import io.coffer.common.metadata.ExtentSlice;
+import io.coffer.common.metadata.HeldOrphans;
+import io.coffer.common.metadata.Partition;
+import io.coffer.common.metadata.SystemCommand;
+import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.time.WallClock;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.LedGroups;
+import io.coffer.metaserver.memory.MemoryMetadata;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** What background work sees of a cluster: the metadata in memory, and disks that only remember which chunks they have. */
+final class MemoryCluster implements ChunkStores, AutoCloseable {
+    final MemoryMetadata metadata;
+    final Groups groups;
+    final Map<DiskId, Map<ExtentId, ChunkDescriptor>> chunks = new HashMap<>();
+    final Map<DiskId, ChunkError> broken = new HashMap<>();
+
+    /** The disk of each call that deletes chunks. */
+    final List<DiskId> deletions = Collections.synchronizedList(new ArrayList<>());
+
+    /** Called with each disk on which chunks are deleted or listed; one that hangs doesn't return. */
+    Consumer<DiskId> hang = disk -> {};
+
+    /** Whether the next call to a disk gets no answer. */
+    BooleanSupplier diskCallFails = () -> false;
+
+    /** The revision of the cluster map that the disks remember. */
+    long obeyedRevision;
+
+    Predicate<GroupId> leads = group -> true;
+
+    private final WallClock clock;
+    private final Random random = new Random(1);
+
+    MemoryCluster(WallClock clock, int bucketGroups) {
+        this.clock = clock;
+        metadata = new MemoryMetadata(clock);
+        groups = new LedGroups(
+                IntStream.rangeClosed(1, bucketGroups).mapToObj(GroupId::new).toList(), group -> leads.test(group));
+    }
+
+    Calls calls() {
+        return new Calls(metadata, clock, random);
+    }
+
+    /** Makes the root account, as the first start does. */
+    void found() {
+        metadata.tell(new SystemCommand.CreateAccount(new AccountId("000000000001"), "0".repeat(64), "root", "", true));
+    }
+
+    /** All groups are empty from now on. */
+    void loseMetadata() {
+        metadata.lose(GroupId.SYSTEM);
+        groups.all().forEach(metadata::lose);
+    }
+
+    /** The caller's process crashes in one call, before or after that is carried out. Each number is another such point. */
+    void crashAt(int point) {
+        metadata.intercept(
+                (point % 2 == 0 ? Interceptor.losingAnswers() : Interceptor.unavailable()).onceAfter(point / 2));
+    }
+
+    List<Bucket> buckets() {
+        return metadata.ask(new SystemQuery.ListBuckets(null, "", "", "", 1000)).buckets();
+    }
+
+    boolean isOpen(Partition partition) {
+        return metadata.partition(partition).filter(stored -> !stored.closed()).isPresent();
+    }
+
+    /** The extents of a group that wait to be reclaimed, now or later. */
+    List<ExtentId> released(GroupId group) {
+        return metadata.ask(group, new BucketQuery.DueExtents(Long.MAX_VALUE, 10_000)).extents().stream()
+                .map(ExtentSlice::extent)
+                .toList();
+    }
+
+    HeldOrphans heldOrphans() {
+        return metadata.document(HeldOrphans.NAME)
+                .map(document -> HeldOrphans.decode(document.value()))
+                .orElse(HeldOrphans.NONE);
+    }
+
+    /** An operator's word for every disk. */
+    void allowOrphans() {
+        HeldOrphans held = heldOrphans();
+        for (DiskId disk : chunks.keySet()) {
+            held = held.allow(disk);
+        }
+        metadata.given().document(HeldOrphans.NAME, held.encode());
+    }
+
+    void addDisk(NodeId node, DiskId disk) {
+        metadata.given().node(new Node(node, "here/1/" + node, ""));
+        metadata.given().disk(new Disk(disk, node, "/disk/" + disk, Disk.State.HEALTHY, 1000, 1000));
+        chunks.put(disk, new TreeMap<>());
+    }
+
+    void write(Volume volume, ExtentId extent) {
+        for (int i = 0; i < volume.members().size(); i++) {
+            DiskId disk = volume.members().get(i).disk();
+            chunks.get(disk)
+                    .put(
+                            extent,
+                            new ChunkDescriptor(
+                                    new ChunkAddress(disk, volume.id(), volume.epoch(), extent, i),
+                                    volume.scheme(),
+                                    1,
+                                    1));
+        }
+    }
+
+    boolean isComplete(Volume volume, ExtentId extent) {
+        return volume.members().stream()
+                .allMatch(member -> chunks.get(member.disk()).containsKey(extent));
+    }
+
+    @Override
+    public void close() {
+        metadata.close();
+    }
+
+    /** For {@link #hang}: a disk doesn't care who interrupts. */
+    static void hangUntil(CountDownLatch end) {
+        boolean interrupted = false;
+        while (end.getCount() > 0) {
+            try {
+                end.await();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    // Chunks
+
+    @Override
+    public Optional<ChunkStore> of(NodeId node) {
+        return metadata.map().nodes().containsKey(node) ? Optional.of(new Store(node)) : Optional.empty();
+    }
+
+    private final class Store implements ChunkStore {
+        private final NodeId node;
+
+        Store(NodeId node) {
+            this.node = node;
+        }
+
+        private void check(DiskId disk) throws ChunkException {
+            if (broken.containsKey(disk)) {
+                throw new ChunkException(broken.get(disk), "broken");
+            }
+            if (diskCallFails.getAsBoolean()) {
+                throw new ChunkException(ChunkError.UNAVAILABLE, "no answer");
+            }
+        }
+
+        @Override
+        public ChunkWriter create(ChunkDescriptor descriptor) {
+            throw new AssertionError("background work doesn't write");
+        }
+
+        @Override
+        public void read(ChunkAddress chunk, long offset, ByteBuffer target) {
+            throw new AssertionError("background work doesn't read");
+        }
+
+        @Override
+        public boolean delete(ChunkAddress chunk) throws ChunkException {
+            deletions.add(chunk.disk());
+            hang.accept(chunk.disk());
+            return remove(chunk);
+        }
+
+        private boolean remove(ChunkAddress chunk) throws ChunkException {
+            synchronized (MemoryCluster.this) {
+                check(chunk.disk());
+                Volume volume = metadata.map().volumes().get(chunk.volume());
+                if (volume != null && chunk.volumeEpoch() < volume.epoch()) {
+                    throw new ChunkException(ChunkError.STALE_EPOCH, "stale");
+                }
+                return chunks.get(chunk.disk()).remove(chunk.extent()) != null;
+            }
+        }
+
+        @Override
+        public List<Deletion> deleteAll(List<ChunkAddress> deleted) {
+            Set<DiskId> disks = deleted.stream().map(ChunkAddress::disk).collect(Collectors.toSet());
+            deletions.addAll(disks);
+            disks.forEach(hang);
+            List<Deletion> outcomes = new ArrayList<>();
+            for (ChunkAddress chunk : deleted) {
+                try {
+                    outcomes.add(remove(chunk) ? Deletion.DELETED : Deletion.ABSENT);
+                } catch (ChunkException e) {
+                    outcomes.add(Deletion.failed(e));
+                }
+            }
+            return outcomes;
+        }
+
+        @Override
+        public boolean has(ChunkAddress chunk) {
+            throw new AssertionError("background work doesn't ask");
+        }
+
+        @Override
+        public ChunkPage listVolume(DiskId disk, VolumeId volume, @Nullable ExtentId after, int limit) {
+            throw new AssertionError("background work compares whole disks");
+        }
+
+        @Override
+        public void fence(DiskId disk, VolumeId volume, long epoch) {
+            throw new AssertionError("background work doesn't fence");
+        }
+
+        @Override
+        public List<ChunkDescriptor> list(DiskId disk, @Nullable ExtentId after, long bornBeforeMillis, int limit)
+                throws ChunkException {
+            hang.accept(disk);
+            check(disk);
+            return chunks.get(disk).values().stream()
+                    .filter(chunk -> after == null || chunk.address().extent().compareTo(after) > 0)
+                    .filter(chunk -> chunk.address().extent().birthMillis() < bornBeforeMillis)
+                    .sorted(Comparator.comparing(chunk -> chunk.address().extent()))
+                    .limit(limit)
+                    .toList();
+        }
+
+        @Override
+        public List<DiskStatus> disks() {
+            return metadata.map().disks().values().stream()
+                    .filter(disk -> disk.node().equals(node))
+                    .map(disk -> new DiskStatus(
+                            disk.id(),
+                            disk.path(),
+                            disk.state(),
+                            disk.totalBytes(),
+                            disk.freeBytes(),
+                            chunks.get(disk.id()).values().stream()
+                                    .mapToLong(ChunkDescriptor::length)
+                                    .sum(),
+                            7,
+                            "",
+                            obeyedRevision))
+                    .toList();
+        }
+    }
+}
