@@ -10,10 +10,11 @@ public final class ProcessLog {
 
     private ProcessLog() {}
 
-    /** From here on the log has what libraries say to the JDK's logging, and exceptions that end a thread. */
+    /** From here on the log has what libraries say to the JDK's logging, and exceptions that end a thread. Running out of memory ends the process. */
     public static void takeOver() {
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
+        OutOfMemoryExit.install();
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, failure) -> LOG.error("the thread '{}' ended with an exception", thread.getName(), failure));
     }
