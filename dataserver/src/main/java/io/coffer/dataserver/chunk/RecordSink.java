@@ -16,8 +16,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Puts a record's bytes into its region, in whole pages only: a page that is written in part and isn't in memory would have to be read
  * first. The header goes last. Used by one thread at a time.
+ *
+ * <p>The exception is when few buffers are left. A record that would hold one while it waits for more bytes then writes parts of pages instead,
+ * so that slow senders cannot take the last buffers from the others.
  */
 abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, LongRecordSink {
+    /** One of this many buffers is kept for records that are being finished. */
+    private static final int BUFFERS_PER_KEPT = 4;
+
     private final BufferPool buffers;
     final Region region;
     final int dataOffset;
@@ -33,7 +39,7 @@ abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, L
     static RecordSink of(LocalDisk disk, ChunkMemory memory, Region region, long length) {
         int dataOffset = RecordLayout.dataOffset(length);
         if (RecordLayout.isStaged(length)) {
-            return new Staged(memory.staging(), region, dataOffset);
+            return new Staged(memory.staging(), region, dataOffset, length);
         }
         Optional<PooledBuffer> piece = memory.isLong(length) ? memory.writing().tryAcquire() : Optional.empty();
         return piece.isPresent()
@@ -56,6 +62,30 @@ abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, L
         }
     }
 
+    /** Whether it may keep bytes in a buffer until more arrive. */
+    boolean mayCollect() {
+        return pooled != null || buffers.free() > buffers.count() / BUFFERS_PER_KEPT;
+    }
+
+    /** Writes all that remains in the buffer at an offset of the record's data, and returns how much that was. */
+    int writeThrough(ByteBuffer data, long offset) throws IOException {
+        int count = data.remaining();
+        region.write(data.duplicate(), dataOffset + offset);
+        data.position(data.limit());
+        return count;
+    }
+
+    /** Writes the last bytes of data, which are at the start of the memory, and zeros up to the record's end. */
+    void writeTail(int bytes, long offset) throws IOException {
+        long at = dataOffset + offset;
+        int padded = (int) (RecordLayout.align(at + bytes) - at);
+        if (padded > 0) {
+            ByteBuffer tail = memory().clear();
+            zero(tail, bytes, padded);
+            region.write(tail.limit(padded), at);
+        }
+    }
+
     /** A buffer of its own, when first needed. */
     ByteBuffer memory() throws ChunkException {
         PooledBuffer held = pooled;
@@ -67,7 +97,7 @@ abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, L
         return held.buffer();
     }
 
-    /** Header and table of a record whose data starts on a page border. */
+    /** Writes header and table of a record whose data is in the region already. */
     void writeHead(RecordHeader header, int[] blockChecksums) throws IOException {
         ByteBuffer head = memory().clear();
         header.encode(head, blockChecksums);
@@ -83,21 +113,35 @@ abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, L
 
     /** A short record is collected in memory and written with one call. */
     static final class Staged extends RecordSink {
+        private final long length;
         private int collected;
 
-        Staged(BufferPool buffers, Region region, int dataOffset) {
+        /** Bytes that went straight to the region. Once there are any, nothing is collected. */
+        private int written;
+
+        Staged(BufferPool buffers, Region region, int dataOffset, long length) {
             super(buffers, region, dataOffset);
+            this.length = length;
         }
 
         @Override
         void write(ByteBuffer data) throws IOException {
             int count = data.remaining();
+            if (written > 0 || count < length && !mayCollect()) {
+                written += writeThrough(data, written);
+                return;
+            }
             memory().clear().position(dataOffset + collected).put(data);
             collected += count;
         }
 
         @Override
         void finish(RecordHeader header, int[] blockChecksums) throws IOException {
+            if (written > 0) {
+                writeTail(0, written);
+                writeHead(header, blockChecksums);
+                return;
+            }
             ByteBuffer record = memory().clear();
             header.encode(record, blockChecksums);
             zero(record, record.position(), dataOffset);
@@ -108,7 +152,7 @@ abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, L
 
     /** A longer one goes straight from the caller's buffers, but for what doesn't fill a page. */
     static final class Direct extends RecordSink {
-        /** Bytes of data in the region, whole pages; the rest is at the start of the memory. */
+        /** Bytes of data in the region; the rest is at the start of the memory. */
         private long written;
 
         private int carried;
@@ -120,7 +164,9 @@ abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, L
         @Override
         void write(ByteBuffer data) throws IOException {
             while (data.hasRemaining()) {
-                if (carried == 0 && data.remaining() >= RecordLayout.ALIGNMENT) {
+                if (written % RecordLayout.ALIGNMENT != 0 || !mayCollect()) {
+                    written += writeThrough(data, written);
+                } else if (carried == 0 && data.remaining() >= RecordLayout.ALIGNMENT) {
                     writePages(data);
                 } else {
                     carry(data);
@@ -161,11 +207,7 @@ abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, L
 
         @Override
         void finish(RecordHeader header, int[] blockChecksums) throws IOException {
-            if (carried > 0) {
-                int padded = (int) RecordLayout.align(carried);
-                zero(memory(), carried, padded);
-                flush(padded);
-            }
+            writeTail(carried, written);
             writeHead(header, blockChecksums);
         }
     }

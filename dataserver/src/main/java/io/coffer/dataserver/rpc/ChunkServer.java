@@ -39,6 +39,9 @@ public final class ChunkServer implements AutoCloseable {
     private static final int BACKLOG = 1024;
     private static final int FLUSHES_TOGETHER = 64;
 
+    /** How often a connection is looked at within the silence that ends it: once a second by default. */
+    private static final int CHECKS_PER_SILENCE = 10;
+
     /** Beside the bytes of reads, which have a bound of their own. */
     private static final int MAX_ANSWER_BYTES = 4 << 20;
 
@@ -165,10 +168,10 @@ public final class ChunkServer implements AutoCloseable {
                             ReadWhileAnswersLeave.INSTANCE,
                             FrameEncoder.INSTANCE,
                             new FrameDecoder(FrameType.Sender.CLIENT, connection));
-            long check = service.options().silence().toMillis() / 2;
+            long check = service.options().silence().toMillis() / CHECKS_PER_SILENCE;
             Future<?> watch = channel.eventLoop()
-                    .scheduleAtFixedRate(
-                            () -> connection.closeIfDead(System.nanoTime()), check, check, TimeUnit.MILLISECONDS);
+                    .scheduleWithFixedDelay(
+                            () -> connection.checkTime(System.nanoTime()), check, check, TimeUnit.MILLISECONDS);
             channel.closeFuture().addListener(done -> {
                 watch.cancel(false);
                 connections.remove(connection);

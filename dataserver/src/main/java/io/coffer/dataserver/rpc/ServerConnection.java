@@ -102,8 +102,13 @@ final class ServerConnection implements FrameReceiver {
         }
     }
 
-    /** Closes it if nothing was heard of the caller for too long. On the event loop. */
-    void closeIfDead(long nowNanos) {
+    /** Looks for slow writes, and closes the connection if nothing was heard of the caller for too long. On the event loop. */
+    void checkTime(long nowNanos) {
+        for (ServerStream stream : streams.values()) {
+            if (stream instanceof WriteStream write) {
+                write.checkPace();
+            }
+        }
         if (nowNanos - heardNanos > service.options().silence().toNanos()) {
             LOG.info("connection with {} closed: nothing was heard", channel.remoteAddress());
             channel.close();

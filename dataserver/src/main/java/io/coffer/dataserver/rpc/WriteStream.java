@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A write: steps arrive on the event loop and are done in order by one of the disk's threads at a time, which holds none while there is
  * nothing to do. The window that was set aside for the stream comes back when it is over and no byte of it is held.
+ *
+ * <p>A write whose bytes come slowly gives its window back early, and from then on takes memory for each piece as it arrives. Otherwise a few
+ * hundred slow S3 clients would hold all the windows without using them.
  */
 final class WriteStream extends ServerStream implements DiskQueue.Task {
     private static final int CREDITS_PER_WINDOW = 4;
@@ -24,16 +27,18 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     private final ChunkDescriptor descriptor;
     private final int timeoutMillis;
     private final int window;
-    private final long reserved;
     private final DiskQueue queue;
 
     /** The event loop's. */
     private long received;
 
+    /** What had been received at the last {@link #checkPace}; negative before the first. The event loop's. */
+    private long receivedAtCheck = -1;
+
     /** What the caller may send in all. */
     private final AtomicLong allowed;
 
-    /** Guarded by this, as are the next four. */
+    /** Guarded by this, as are the next six. */
     private final ArrayDeque<Step> steps = new ArrayDeque<>();
 
     /** Whether it is in the disk's queue, or on one of its threads. */
@@ -44,6 +49,12 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
 
     private boolean over;
     private boolean commitArrived;
+
+    /** The bytes that it holds of the server's budget for writes. */
+    private long reserved;
+
+    /** Whether it has given its window back. */
+    private boolean slow;
 
     /** What follows belongs to whoever runs the steps. */
     private @Nullable ChunkWriter writer;
@@ -60,6 +71,9 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
         record Commit(ChunkMessages.Commit commit, long arrivedNanos) implements Step {}
 
         record Cancel() implements Step {}
+
+        /** A piece was dropped because there was no memory for it. */
+        record Overloaded() implements Step {}
     }
 
     /**
@@ -94,8 +108,44 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
         }
     }
 
+    /** Gives the window back if the write waits for its caller, and has used little of it since the last call. On the event loop. */
+    synchronized void checkPace() {
+        boolean little = receivedAtCheck >= 0 && received - receivedAtCheck < window / CREDITS_PER_WINDOW;
+        receivedAtCheck = received;
+        if (little && !slow && !scheduled && !commitArrived) {
+            slow = true;
+            releaseAll();
+        }
+    }
+
+    private synchronized boolean tryReservePiece(int bytes) {
+        if (slow && !over) {
+            if (!connection.service().writing().tryTake(disk, bytes)) {
+                return false;
+            }
+            reserved += bytes;
+        }
+        return true;
+    }
+
+    private synchronized void releasePiece(int bytes) {
+        if (slow && !over) {
+            reserved -= bytes;
+            connection.service().writing().giveBack(disk, bytes);
+        }
+    }
+
+    private synchronized void releaseAll() {
+        connection.service().writing().giveBack(disk, reserved);
+        reserved = 0;
+    }
+
     /** @param piece the caller's */
     void data(ByteBuf piece) {
+        if (!tryReservePiece(piece.readableBytes())) {
+            enqueue(new Step.Overloaded());
+            return;
+        }
         ByteBuf around = piece.unwrap();
         boolean wasteful = around != null && piece.readableBytes() < around.capacity() / 2;
         ByteBuf kept = wasteful ? piece.copy() : piece.retain();
@@ -210,6 +260,8 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
                 requireTime(arrivedNanos, commit.getTimeoutMillis());
                 commitNow(commit);
             }
+            case Step.Overloaded _ ->
+                throw new ChunkException(ChunkError.OVERLOADED, "too many chunks are being written");
             case Step.Cancel cancel -> {
                 givenUp();
                 end();
@@ -240,6 +292,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     private void write(ByteBuf bytes) throws ChunkException {
         int count = bytes.readableBytes();
         writer().write(bytes.nioBuffer());
+        releasePiece(count);
         uncredited += count;
         long missing = descriptor.length() - allowed.get();
         if (missing > 0 && uncredited >= Math.min(missing, window / CREDITS_PER_WINDOW)) {
@@ -305,7 +358,7 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
                 bytes.release();
             }
         }
-        connection.service().writing().giveBack(disk, reserved);
+        releaseAll();
         connection.ended(this);
     }
 }

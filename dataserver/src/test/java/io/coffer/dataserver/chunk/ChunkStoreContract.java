@@ -21,6 +21,7 @@ import io.coffer.common.io.FileSystem;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -111,6 +112,35 @@ public abstract class ChunkStoreContract {
                         .isEqualTo(OpenStore.bytes(i, lengths[i]));
             }
             reopen();
+        }
+    }
+
+    @Test
+    void chunksThatArriveSlowlyLeaveBuffersForOthers() throws Exception {
+        store.close();
+        ChunkMemory memory = new ChunkMemory(
+                BufferPool.tracing(80 << 10, 4),
+                BufferPool.tracing(80 << 10, 4),
+                BufferPool.tracing(OpenStore.LONG_WRITE_BYTES, 1));
+        List<byte[]> chunks = new ArrayList<>();
+        try (OpenStore small = OpenStore.on(files, OpenStore.SMALL, memory)) {
+            List<ChunkWriter> writers = new ArrayList<>();
+            for (int i = 0; i < 16; i++) {
+                chunks.add(OpenStore.bytes(i, 5000 + i * 9001));
+                writers.add(small.store.create(OpenStore.descriptor(small.address(i), chunks.get(i).length)));
+                writers.get(i).write(ByteBuffer.wrap(chunks.get(i), 0, 100));
+            }
+            small.put(small.address(99), OpenStore.bytes(99, 20_000));
+            for (int i = 0; i < chunks.size(); i++) {
+                byte[] chunk = chunks.get(i);
+                OpenStore.writeAll(writers.get(i), Arrays.copyOfRange(chunk, 100, chunk.length), new Random(i));
+                OpenStore.await(writers.get(i).commit(OpenStore.checksums(chunk)));
+            }
+            memory.staging().requireNoneInUse();
+        }
+        store = OpenStore.on(files);
+        for (int i = 0; i < chunks.size(); i++) {
+            assertThat(store.get(store.address(i), chunks.get(i).length)).isEqualTo(chunks.get(i));
         }
     }
 

@@ -282,10 +282,31 @@ final class RemoteFaultTest {
     }
 
     @Test
+    void aSlowWriteLeavesItsWindowToOthersAndGoesOn() throws Exception {
+        int window = 128 << 10;
+        byte[] bytes = OpenStore.bytes(1, 500_000);
+        ChunkServerOptions options =
+                new ChunkServerOptions(window, window, 4 << 20, 1 << 20, 10, 100, 100, 2, 1, Duration.ofSeconds(10));
+        try (Wire wire = Wire.to(store.store, null, Wire.IMPATIENT, options);
+                ChunkWriter slow = wire.chunks().create(OpenStore.descriptor(store.address(1), bytes.length))) {
+            slow.write(ByteBuffer.wrap(bytes, 0, 100));
+            OpenStore.await(slow.opened());
+            await().atMost(Duration.ofSeconds(30))
+                    .ignoreException(ChunkException.class)
+                    .untilAsserted(() -> put(wire.chunks(), store.address(2), bytes));
+
+            slow.write(ByteBuffer.wrap(bytes, 100, bytes.length - 100));
+            OpenStore.await(slow.commit(OpenStore.checksums(bytes)));
+            assertThat(read(wire.chunks(), store.address(1), bytes.length)).isEqualTo(bytes);
+            wire.awaitNothingHeld();
+        }
+    }
+
+    @Test
     void aFullServerRefusesAndHoldsNoMoreThanItMay() throws Exception {
         int window = 128 << 10;
-        ChunkServerOptions options = new ChunkServerOptions(
-                window, 3L * window, 4 << 20, 1 << 20, 10, 100, 100, 2, 1, Duration.ofSeconds(10));
+        ChunkServerOptions options =
+                new ChunkServerOptions(window, 3L * window, 4 << 20, 1 << 20, 10, 100, 100, 2, 1, Duration.ofHours(1));
         try (Wire wire = Wire.to(store.store, null, Wire.IMPATIENT, options)) {
             ChunkStore chunks = wire.chunks();
             List<ChunkWriter> writers = new ArrayList<>();

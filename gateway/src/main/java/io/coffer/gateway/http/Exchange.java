@@ -11,6 +11,8 @@ public interface Exchange {
 
     RequestBody body();
 
+    BodyTransfer transfer();
+
     /** Sends a whole response, head and body in one write. For a HEAD request give the body's length by {@link #respondHead}. */
     void respond(ResponseHead head, ByteBuffer body) throws IOException;
 

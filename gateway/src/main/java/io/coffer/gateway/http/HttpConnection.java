@@ -162,7 +162,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (cause instanceof IOException || cause instanceof DecoderException) {
-            LOG.debug("connection of {} failed: {}", ctx.channel().remoteAddress(), cause.toString());
+            LOG.debug("connection of {} failed", ctx.channel().remoteAddress(), cause);
         } else {
             LOG.warn("connection of {} failed", ctx.channel().remoteAddress(), cause);
         }
@@ -540,7 +540,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
     void checkTime(long nowNanos, BooleanSupplier mayCut) {
         CurrentExchange open = current;
         if (open != null) {
-            open.body().checkTime(nowNanos);
+            open.body().checkTime(nowNanos, mayCut);
         }
         if (output().tooSlow(nowNanos) && output().hasStalled() && mayCut.getAsBoolean()) {
             context.counters().timeouts.increment();

@@ -90,6 +90,11 @@ final class HttpExchange implements Exchange, Runnable {
     }
 
     @Override
+    public BodyTransfer transfer() {
+        return body;
+    }
+
+    @Override
     public RequestBody body() {
         return body;
     }

@@ -35,7 +35,7 @@ public record HttpLimits(int maxConnections, Duration idle, Head head, Body body
      * @param bytesPerConnection received but not yet taken by the handler
      * @param bytesTotal the same over all connections; many connections get less each
      * @param idle the longest the handler waits for the next byte
-     * @param minBytesPerSecond over the time the handler spends waiting
+     * @param minBytesPerSecond the least rate while memory or connections are short, over the time the handler spends waiting
      * @param rateGrace how long a body may be slower than that at its start
      */
     public record Body(

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,13 @@ import org.jspecify.annotations.Nullable;
  * is bounded by the event loop, which stops receiving at the allowance and is woken at half of it. The event loop also ends waits that
  * last too long: a timed wait of a virtual thread would wake a thread of the JDK's when it begins, and again when it is over.
  */
-final class InboundBody implements RequestBody {
+final class InboundBody implements RequestBody, BodyTransfer {
+    /** A client that sends at least this fast is never slow: a thousand of them keep a gateway busy. */
+    private static final long BRISK_BYTES_PER_SECOND = 256 * 1024;
+
+    /** A client is slow once it is this far behind that rate. It is longer than a round trip with a retransmission. */
+    private static final long SLOW_LAG_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     /** What the connection does for its body, whatever the thread. */
     interface Source {
         /** The handler wants the first byte: the client, which waits for that, must be told to go on. */
@@ -39,17 +46,19 @@ final class InboundBody implements RequestBody {
     private boolean closed;
     private RequestBodyException.@Nullable Reason failure;
     private Headers trailers = Headers.EMPTY;
+    private long received;
+    private long waitedNanos;
+    private long waitStartNanos;
 
-    /** Whether the handler waits for bytes, and until when it does. Written under the lock. */
+    /** How far the client is behind the brisk rate. It is kept between bounds, so that only the last seconds count. */
+    private long lagNanos;
+
+    /** Whether the handler waits for bytes. Written under the lock. */
     private volatile boolean awaited;
-
-    private volatile long deadlineNanos;
 
     // The handler's thread only.
     private @Nullable ByteBuf lent;
     private boolean asked;
-    private long received;
-    private long waitedNanos;
 
     /** @param expectContinue whether the client waits until it is told that the handler wants the body */
     InboundBody(Source source, long length, boolean expectContinue, HttpLimits.Body limits, InboundBudget budget) {
@@ -128,18 +137,66 @@ final class InboundBody implements RequestBody {
         }
     }
 
-    /** Ends the handler's wait if it has lasted too long. Called by the event loop now and then. */
-    void checkTime(long nowNanos) {
-        if (awaited && nowNanos - deadlineNanos >= 0) {
-            lock.lock();
-            try {
-                if (awaited && queue.isEmpty() && nowNanos - deadlineNanos >= 0) {
-                    fail(RequestBodyException.Reason.TIMEOUT);
-                }
-            } finally {
-                lock.unlock();
-            }
+    /**
+     * Ends the handler's wait if the client has fallen silent, or is below the least rate while something is short. Called by the event loop
+     * now and then.
+     *
+     * @param mayCut whether one more client may be cut because it is slow
+     */
+    void checkTime(long nowNanos, BooleanSupplier mayCut) {
+        if (!awaited) {
+            return;
         }
+        lock.lock();
+        try {
+            long waiting = nowNanos - waitStartNanos;
+            if (isWaiting()
+                    && (waiting >= limits.idle().toNanos()
+                            || waiting >= nanosUntilTooSlow() && mayCut.getAsBoolean())) {
+                cut();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean isWaiting() {
+        return awaited && queue.isEmpty() && !ended && failure == null;
+    }
+
+    @Override
+    public boolean isComplete() {
+        lock.lock();
+        try {
+            return ended;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public long bytesRead() {
+        lock.lock();
+        try {
+            return received;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public boolean isSlow() {
+        lock.lock();
+        try {
+            return isWaiting() && lagNanos + (System.nanoTime() - waitStartNanos) > SLOW_LAG_NANOS;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void cut() {
+        fail(RequestBodyException.Reason.TIMEOUT);
     }
 
     @Override
@@ -162,7 +219,6 @@ final class InboundBody implements RequestBody {
             return null;
         }
         lent = next;
-        received += next.readableBytes();
         return next.nioBuffer();
     }
 
@@ -191,7 +247,6 @@ final class InboundBody implements RequestBody {
     private @Nullable ByteBuf take() throws RequestBodyException {
         lock.lock();
         try {
-            long idleNanos = limits.idle().toNanos();
             while (queue.isEmpty()) {
                 if (ended) {
                     return null;
@@ -202,24 +257,21 @@ final class InboundBody implements RequestBody {
                 if (closed) {
                     throw new IllegalStateException("body read after the exchange");
                 }
-                long patience = Math.min(idleNanos, nanosUntilTooSlow());
-                if (patience <= 0) {
-                    failure = RequestBodyException.Reason.TIMEOUT;
-                    continue;
-                }
-                long before = System.nanoTime();
-                deadlineNanos = before + patience;
+                waitStartNanos = System.nanoTime();
                 awaited = true;
                 try {
                     changed.await();
                 } finally {
                     awaited = false;
                 }
-                long waited = System.nanoTime() - before;
+                long waited = System.nanoTime() - waitStartNanos;
                 waitedNanos += waited;
-                idleNanos -= waited;
+                lagNanos = Math.min(lagNanos + waited, 2 * SLOW_LAG_NANOS);
             }
-            return queue.poll();
+            ByteBuf next = queue.remove();
+            received += next.readableBytes();
+            lagNanos = Math.max(0, lagNanos - TimeUnit.SECONDS.toNanos(next.readableBytes()) / BRISK_BYTES_PER_SECOND);
+            return next;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RequestBodyException(RequestBodyException.Reason.INCOMPLETE, "interrupted while reading");

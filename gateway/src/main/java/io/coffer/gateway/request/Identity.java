@@ -16,4 +16,9 @@ public sealed interface Identity {
             return account.id();
         }
     }
+
+    /** The name under which shared resources are counted: the account's id, and one name for all anonymous requests. */
+    default String shareName() {
+        return this instanceof Signed signed ? signed.accountId().value() : "";
+    }
 }

@@ -2,6 +2,8 @@ package io.coffer.gateway.s3;
 
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.http.BodyTransfer;
+import io.coffer.gateway.request.Identity;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
@@ -21,14 +23,16 @@ final class Admission {
 
     private final int requests;
     private final Semaphore work;
-    private final Semaphore forms;
+    private final UploadPlaces forms;
+    private final UploadPlaces uploads;
     private final Semaphore downloads;
 
     /** @param requests that are worked on at once */
     Admission(int requests) {
         this.requests = requests;
         this.work = new Semaphore(requests);
-        this.forms = new Semaphore(Math.max(1, requests / REQUESTS_PER_FORM));
+        this.uploads = new UploadPlaces(requests);
+        this.forms = new UploadPlaces(Math.max(1, requests / REQUESTS_PER_FORM));
         this.downloads = new Semaphore(DOWNLOADS_PER_REQUEST * requests);
     }
 
@@ -43,16 +47,23 @@ final class Admission {
     }
 
     /** For a request that has just come, and has no place yet. */
-    Place arrive() {
-        return new Place();
+    Place arrive(BodyTransfer body) {
+        return new Place(body);
     }
 
     /** One request's place. Used by its thread. */
     final class Place implements AutoCloseable {
+        private final BodyTransfer body;
+
+        // The request holds at most one of these two.
         private @Nullable Semaphore held;
+        private @Nullable UploadPlaces receivingIn;
+
         private DocumentMemory.@Nullable Share memory;
 
-        private Place() {}
+        private Place(BodyTransfer body) {
+            this.body = body;
+        }
 
         /** The request is worked on from now on. */
         void work() throws RequestException {
@@ -61,12 +72,33 @@ final class Admission {
 
         /** The request's client sends the fields of a form, which say who it is. */
         void readForm() throws RequestException {
-            moveTo(forms);
+            moveTo(forms, Identity.ANONYMOUS);
+        }
+
+        /**
+         * The request's body is about to be read. If some of it is still to come, the request counts as an upload until it is answered, so
+         * that it is never refused for want of a place after the client has sent everything.
+         */
+        void upload(Identity sender) throws RequestException {
+            if (!body.isComplete()) {
+                moveTo(uploads, sender);
+            }
         }
 
         /** The request's client takes an object. */
         void download() throws RequestException {
             moveTo(downloads);
+        }
+
+        private void moveTo(UploadPlaces next, Identity sender) throws RequestException {
+            if (next == receivingIn) {
+                return;
+            }
+            if (!next.tryEnter(body, sender.shareName())) {
+                throw new RequestException(RequestError.SLOW_DOWN);
+            }
+            leave();
+            receivingIn = next;
         }
 
         private void moveTo(Semaphore next) throws RequestException {
@@ -92,6 +124,10 @@ final class Admission {
         }
 
         private void leave() {
+            if (receivingIn != null) {
+                receivingIn.leave(body);
+                receivingIn = null;
+            }
             Semaphore last = held;
             if (last != null) {
                 held = null;

@@ -22,8 +22,6 @@ final class DocumentMemory {
     /** Enough for the longest document alone, however small the heap is. */
     private static final long MIN_BYTES = 12L << 20;
 
-    private static final String NOBODY = "";
-
     // Both guarded by this.
     private final Map<String, Long> held = new HashMap<>();
     private long left;
@@ -39,11 +37,7 @@ final class DocumentMemory {
 
     /** What one more request holds, which is nothing yet. */
     Share share(Identity identity) {
-        return new Share(
-                switch (identity) {
-                    case Identity.Anonymous() -> NOBODY;
-                    case Identity.Signed signed -> signed.accountId().value();
-                });
+        return new Share(identity.shareName());
     }
 
     /** Bytes that are left, for tests. */

@@ -129,7 +129,7 @@ public final class S3Service implements ExchangeHandler {
         CountedBody body = new CountedBody(exchange.body());
         Responder.Sent sent = new Responder.Sent(0, 0);
         boolean complete = false;
-        try (Admission.Place place = admission.arrive()) {
+        try (Admission.Place place = admission.arrive(exchange.transfer())) {
             S3Response response = answer(exchange, body, place, outcome);
             sent = new Responder.Sent(response.status(), 0);
             sent = responder.send(exchange, response, outcome);
@@ -327,6 +327,7 @@ public final class S3Service implements ExchangeHandler {
                 bucket,
                 request.query().first(VersionIds.PARAMETER));
         Permit permit = spec.decidesItself() ? access.requirePossible(question) : access.require(question);
+        place.upload(request.identity());
         Request opened =
                 request.isBodyOpen() ? request : request.withBody(bodies.open(spec.body(), body, request, place));
         return operate(operation, opened.authorized(bucket, permit), question, body);

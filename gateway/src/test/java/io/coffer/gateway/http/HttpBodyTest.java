@@ -307,7 +307,7 @@ class HttpBodyTest {
     }
 
     @Test
-    void aClientThatTricklesTimesOut() throws Exception {
+    void aClientThatTricklesTimesOutWhenMemoryIsShort() throws Exception {
         // A rate that nobody reaches who sends one byte after the other, though none keeps the handler waiting for
         // long.
         HttpLimits limits = HttpLimits.DEFAULT.withBody(new HttpLimits.Body(
@@ -319,7 +319,7 @@ class HttpBodyTest {
             }
             Handlers.respond(exchange, 200, "");
         });
-        try (RunningServer server = RunningServer.of(limits, handler);
+        try (RunningServer server = RunningServer.of(limits, handler, () -> true);
                 RawClient client = server.connect()) {
             client.send(put(1_000_000, ""));
             Thread trickle = Thread.startVirtualThread(() -> {

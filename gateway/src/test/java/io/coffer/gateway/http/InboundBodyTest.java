@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.Unpooled;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +18,10 @@ class InboundBodyTest {
     private int firstReads;
 
     private InboundBody body(boolean expectContinue) {
+        return body(expectContinue, LIMITS);
+    }
+
+    private InboundBody body(boolean expectContinue, HttpLimits.Body limits) {
         InboundBody.Source source = new InboundBody.Source() {
             @Override
             public void firstRead() {
@@ -25,7 +31,7 @@ class InboundBodyTest {
             @Override
             public void resume() {}
         };
-        return new InboundBody(source, 5, expectContinue, LIMITS, new InboundBudget(LIMITS));
+        return new InboundBody(source, 5, expectContinue, limits, new InboundBudget(limits));
     }
 
     @Test
@@ -56,10 +62,29 @@ class InboundBodyTest {
         });
         await().until(() -> handler.getState() == Thread.State.WAITING);
         long now = System.nanoTime();
-        body.checkTime(now);
+        body.checkTime(now, () -> true);
         assertThat(read).isNotDone();
-        body.checkTime(now + LIMITS.idle().toNanos());
+        body.checkTime(now + LIMITS.idle().toNanos(), () -> false);
         assertThatThrownBy(() -> read.get(10, TimeUnit.SECONDS)).hasRootCauseMessage("the client sent too slowly");
         body.close();
+    }
+
+    @Test
+    void aClientBelowTheLeastRateIsCutOnlyWhenSomethingIsShort() {
+        InboundBody body = body(
+                false,
+                new HttpLimits.Body(
+                        LIMITS.bytesPerConnection(),
+                        LIMITS.bytesTotal(),
+                        Duration.ofHours(1),
+                        1024,
+                        Duration.ZERO,
+                        LIMITS.leftover()));
+        Thread handler = Thread.startVirtualThread(new FutureTask<>(body::read));
+        await().until(() -> handler.getState() == Thread.State.WAITING);
+        body.checkTime(System.nanoTime(), () -> false);
+        assertThat(body.failed()).isFalse();
+        body.checkTime(System.nanoTime(), () -> true);
+        assertThat(body.failed()).isTrue();
     }
 }

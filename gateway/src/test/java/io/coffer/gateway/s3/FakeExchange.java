@@ -1,6 +1,7 @@
 package io.coffer.gateway.s3;
 
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.gateway.http.BodyTransfer;
 import io.coffer.gateway.http.Exchange;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.http.Peer;
@@ -69,6 +70,13 @@ public class FakeExchange implements Exchange {
     @Override
     public Peer peer() {
         return new Peer(InetSocketAddress.createUnresolved("client", 1), null);
+    }
+
+    @Override
+    public BodyTransfer transfer() {
+        FakeTransfer arrived = new FakeTransfer();
+        arrived.complete = true;
+        return arrived;
     }
 
     @Override

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -44,7 +45,7 @@ final class PipelineFixture implements AutoCloseable {
     static final String OTHER_SECRET = "other-secret";
 
     final MemoryMetadata group = new MemoryMetadata(() -> NOW);
-    final List<RequestObserver.Answered> observed = new ArrayList<>();
+    final List<RequestObserver.Answered> observed = Collections.synchronizedList(new ArrayList<>());
     long nowMillis = NOW;
     S3Settings settings = S3Settings.DEFAULT.withBaseDomains(List.of("s3.example.com"));
     final FakeResources resources = new FakeResources();

@@ -1,17 +1,24 @@
 package io.coffer.gateway.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.coffer.gateway.auth.RequestSigner;
+import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.http.HttpLimits;
 import io.coffer.gateway.http.HttpServer;
+import io.coffer.gateway.request.Request;
+import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.s3.operation.Route;
+import io.coffer.gateway.s3.operation.S3Response;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -42,6 +49,10 @@ final class S3OverHttpTest {
 
     @BeforeEach
     void start() throws IOException {
+        start(put);
+    }
+
+    private void start(Operation writing) throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         server = new HttpServer(
                 new HttpServer.Settings(
@@ -49,7 +60,7 @@ final class S3OverHttpTest {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         Optional.empty(),
                         HttpLimits.DEFAULT),
-                fixture.service(List.of(get, put)),
+                fixture.service(List.of(get, writing)),
                 new ProtocolErrors(new RequestIds(InstantSource.system(), () -> random), S3Settings.DEFAULT),
                 InstantSource.system());
     }
@@ -147,5 +158,46 @@ final class S3OverHttpTest {
                 .as("the spy doesn't read")
                 .doesNotContain("100 Continue")
                 .startsWith("HTTP/1.1 200 ");
+    }
+
+    @Test
+    void aSlowUploadKeepsNobodyOutAndIsCutOnlyForAnotherUpload() throws IOException {
+        stop();
+        fixture.settings = fixture.settings.withMaxInFlight(1);
+        start(new PipelineFixture.Spy(put.spec()) {
+            @Override
+            public S3Response handle(Request request) throws RequestException, IOException {
+                while (request.body().read() != null) {
+                    // to the end
+                }
+                return super.handle(request);
+            }
+        });
+        String upload = signed("PUT", "Content-Length", "3", "Expect", "100-continue");
+        try (Socket slow =
+                new Socket(InetAddress.getLoopbackAddress(), server.address().getPort())) {
+            slow.setSoTimeout(20_000);
+            slow.getOutputStream().write(upload.getBytes(StandardCharsets.ISO_8859_1));
+            BufferedReader told =
+                    new BufferedReader(new InputStreamReader(slow.getInputStream(), StandardCharsets.ISO_8859_1));
+            assertThat(told.readLine()).isEqualTo("HTTP/1.1 100 Continue");
+            assertThat(told.readLine()).isEmpty();
+
+            assertThat(exchange(signed("GET"), "\r\n\r\n")).startsWith("HTTP/1.1 200 ");
+            assertThat(told.ready()).as("the upload was answered").isFalse();
+
+            await().until(() -> exchange(upload, "\r\n\r\n").startsWith("HTTP/1.1 100 "));
+            assertThat(told.lines()).anyMatch(line -> line.contains("<Code>RequestTimeout</Code>"));
+        }
+    }
+
+    private static String signed(String method, String... headers) {
+        return wire(
+                method,
+                "/mine/k",
+                PipelineFixture.signed(PipelineFixture.mine(), method, "/mine/k", headers)
+                        .head()
+                        .headers(),
+                "");
     }
 }
