@@ -28,8 +28,9 @@ import io.coffer.common.io.fault.Attempt.Operation;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemCommand.MemberCaughtUp;
+import io.coffer.common.metadata.cluster.MissedWrite;
+import io.coffer.common.metadata.cluster.VolumeCommand;
+import io.coffer.common.metadata.cluster.VolumeCommand.MemberCaughtUp;
 import io.coffer.common.time.ManualTime;
 import io.coffer.dataserver.background.MaintenanceRates;
 import io.coffer.dataserver.background.SystemGroup;
@@ -367,8 +368,7 @@ final class DataServerTest {
         Volume after = new Volume(VOLUME, 4, now.policy(), now.scheme(), now.state(), members);
         RepairEngine engine = engine(after, new RepairQueue(time));
         int marks = 7;
-        group.tell(new SystemCommand.MarkBehind(
-                Collections.nCopies(marks, new SystemCommand.MissedWrite(VOLUME, 4, 1, 2))));
+        group.tell(new VolumeCommand.MarkBehind(Collections.nCopies(marks, new MissedWrite(VOLUME, 4, 1, 2))));
         run(engine, () -> !group.commands().isEmpty());
         assertThat(engine.done().disagreements()).isZero();
         assertThat(group.commands()).singleElement().isInstanceOfSatisfying(MemberCaughtUp.class, told -> {

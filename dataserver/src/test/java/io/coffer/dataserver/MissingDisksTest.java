@@ -11,7 +11,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.fault.CrashableFileSystem;
-import io.coffer.common.metadata.SystemCommand.RegisterDisk;
+import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
 import io.coffer.common.time.ManualTime;
 import io.coffer.dataserver.background.SystemGroup;
 import io.coffer.metaserver.memory.Interceptor;

@@ -179,10 +179,10 @@ final class ArchitectureTest {
     }
 
     @Test
-    void stateAndModelDoNotAskTheWorld() {
+    void stateAndRulesDoNotAskTheWorld() {
         check(classes()
                 .that()
-                .resideInAnyPackage("io.coffer.metaserver.state..", "io.coffer.metaserver.model..")
+                .resideInAnyPackage("io.coffer.metaserver.state..", "io.coffer.metaserver.rules..")
                 .should(notAskTheWorld()));
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.coffer.common.io.FileSystem;
-import io.coffer.common.metadata.SystemCommand;
+import io.coffer.common.metadata.cluster.ClusterCommand;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
@@ -25,7 +25,7 @@ final class FormatsTest {
 
     /** Classes that store nothing that another start would have to read, with the reason. */
     private static final Map<String, String> WITHOUT_FORMAT = Map.of(
-            "CommandCodec", "decodes what others want to store",
+            "ClusterCommand", "decodes what others want to store",
             "SnapshotTable", "is for simulated disks",
             "DirectoryTarget", "stores what it is given, as backup.md describes it",
             "Rehearsal", "is a part of the build");
@@ -91,7 +91,7 @@ final class FormatsTest {
     private static boolean stores(JavaCall<?> call) {
         return call.getTargetOwner().isEquivalentTo(FileSystem.class)
                         && call.getName().equals("replace")
-                || call.getTargetOwner().isEquivalentTo(SystemCommand.SetDocument.class)
+                || call.getTargetOwner().isEquivalentTo(ClusterCommand.SetDocument.class)
                         && call.getName().equals("<init>");
     }
 

@@ -5,13 +5,13 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
-import io.coffer.common.metadata.Heartbeat;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand.RegisterNode;
+import io.coffer.common.metadata.cluster.Heartbeat;
+import io.coffer.common.metadata.cluster.NodeCommand.RegisterNode;
+import io.coffer.common.metadata.cluster.TimeReply;
 import io.coffer.common.metadata.remote.Connector;
 import io.coffer.common.metadata.remote.HeartbeatSender;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
@@ -164,7 +164,7 @@ final class ClusterMember implements Closeable {
      * Hears a node while this server leads the system group. One whose program doesn't know the cluster's version is told the same as one that was
      * removed: that ends it, also if its release has never heard of versions.
      */
-    private CompletableFuture<Reply.TimeReply> heard(NodeVersions versions, Heartbeat heartbeat) {
+    private CompletableFuture<TimeReply> heard(NodeVersions versions, Heartbeat heartbeat) {
         int version = raft.group(GroupId.SYSTEM).map(ConsensusGroup::version).orElse(KnownVersions.FIRST);
         if (version > KnownVersions.FIRST && !heartbeat.versions().include(version)) {
             return CompletableFuture.failedFuture(new RefusedException(
@@ -173,7 +173,7 @@ final class ClusterMember implements Closeable {
                             + heartbeat.versions() + ": run a release that knows it"));
         }
         versions.heard(heartbeat.node(), heartbeat.versions());
-        return CompletableFuture.completedFuture(new Reply.TimeReply(heartbeats.received(heartbeat)));
+        return CompletableFuture.completedFuture(new TimeReply(heartbeats.received(heartbeat)));
     }
 
     /** Puts itself on the map, however long that takes. */

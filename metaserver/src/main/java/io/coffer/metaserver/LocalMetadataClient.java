@@ -10,7 +10,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.trace.Work;
 import io.coffer.metaserver.consensus.ConsensusGroup;
-import io.coffer.metaserver.state.CommandBounds;
+import io.coffer.metaserver.rules.CommandBounds;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

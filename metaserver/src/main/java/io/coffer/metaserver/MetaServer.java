@@ -6,12 +6,15 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
-import io.coffer.common.metadata.HeldOrphans;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.SystemGroupQuery;
+import io.coffer.common.metadata.cluster.ClusterMapReply;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.remote.ClusterMapWatch;
 import io.coffer.common.metadata.remote.Connector;
 import io.coffer.common.time.ClusterClock;
@@ -376,15 +379,15 @@ public final class MetaServer implements Closeable {
 
     /** The cluster map as this server has stored it, which may be behind; empty if it has no member of the system group. */
     public Optional<ClusterMap> storedMap() {
-        return stored(new SystemQuery.GetClusterMap()).map(Reply.ClusterMapReply::map);
+        return stored(new ClusterQuery.GetClusterMap()).map(ClusterMapReply::map);
     }
 
     /** A named value as this server has stored it: before the system group has a leader, for what never changes. */
-    public Optional<Reply.DocumentReply> storedDocument(String name) {
-        return stored(new SystemQuery.GetDocument(name));
+    public Optional<DocumentReply> storedDocument(String name) {
+        return stored(new ClusterQuery.GetDocument(name));
     }
 
-    private <R extends Reply> Optional<R> stored(SystemQuery<R> query) {
+    private <R extends Reply> Optional<R> stored(SystemGroupQuery<R> query) {
         Optional<ConsensusGroup> member = raft.group(GroupId.SYSTEM);
         try {
             return member.isPresent() ? Optional.of(member.get().answer(query)) : Optional.empty();

@@ -1,11 +1,14 @@
 package io.coffer.metaserver;
 
 import io.coffer.common.io.FileSystem;
-import io.coffer.common.metadata.BucketCommand;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.encryption.RenewSeals;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.time.Ticker;
 import java.io.IOException;
 import java.time.Duration;
@@ -149,39 +152,25 @@ final class MetadataSpace {
     /** Whether a command leaves more behind than it takes away. */
     private static boolean adds(Command<?> command) {
         return switch (command) {
-            case BucketCommand<?> inBucket -> adds(inBucket);
-            case SystemCommand<?> inSystem -> adds(inSystem);
+            case ObjectCommand<?> aboutObjects -> adds(aboutObjects);
+            case UploadCommand<?> aboutUploads -> !(aboutUploads instanceof UploadCommand.AbortUpload);
+            case PartitionCommand.OpenPartition _, RenewSeals _, BucketCommand.CreateBucket _ -> true;
+            case BucketCommand.SetBucketDocument document -> document.content() != null;
+            // The cluster's own figures and an operator's commands are few, and a full store must start.
+            default -> false;
         };
     }
 
-    private static boolean adds(BucketCommand<?> command) {
+    private static boolean adds(ObjectCommand<?> command) {
         return switch (command) {
-            case BucketCommand.OpenPartition _,
-                    BucketCommand.PutObject _,
-                    BucketCommand.AppendObject _,
-                    BucketCommand.ComposeObject _,
-                    BucketCommand.RenameObject _,
-                    BucketCommand.RenewSeals _,
-                    BucketCommand.CreateUpload _,
-                    BucketCommand.PutPart _,
-                    BucketCommand.CompleteUpload _ -> true;
-            case BucketCommand.ApplySettings _,
-                    BucketCommand.ClosePartition _,
-                    BucketCommand.ReopenPartition _,
-                    BucketCommand.ChangeVersion _,
-                    BucketCommand.DeleteObject _,
-                    BucketCommand.DeleteObjects _,
-                    BucketCommand.AbortUpload _,
-                    BucketCommand.PurgePartition _,
-                    BucketCommand.ForgetExtents _,
-                    BucketCommand.RaiseGroupVersion _,
-                    BucketCommand.ReleaseParts _ -> false;
+            case ObjectCommand.PutObject _,
+                    ObjectCommand.AppendObject _,
+                    ObjectCommand.ComposeObject _,
+                    ObjectCommand.RenameObject _ -> true;
+            case ObjectCommand.ChangeVersion _,
+                    ObjectCommand.DeleteObject _,
+                    ObjectCommand.DeleteObjects _,
+                    ObjectCommand.PurgePartition _ -> false;
         };
-    }
-
-    /** The cluster's own figures and an operator's commands are few, and a full store must start. */
-    private static boolean adds(SystemCommand<?> command) {
-        return command instanceof SystemCommand.CreateBucket
-                || command instanceof SystemCommand.SetBucketDocument document && document.content() != null;
     }
 }

@@ -3,13 +3,13 @@ package io.coffer.metaserver;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.VersionObstacles;
-import io.coffer.common.metadata.BucketCommand;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.metaserver.command.InUseFrom;
 import io.coffer.metaserver.consensus.ConsensusGroup;
 import io.coffer.metaserver.query.NodeVersions;
@@ -27,8 +27,8 @@ final class VersionGate {
     void requireAllowed(ConsensusGroup group, Command<?> command)
             throws RefusedException, MetadataUnavailableException {
         switch (command) {
-            case SystemCommand.RaiseClusterVersion raise -> requireKnown(group, raise.version());
-            case BucketCommand.RaiseGroupVersion _ -> {
+            case ClusterCommand.RaiseClusterVersion raise -> requireKnown(group, raise.version());
+            case RaiseGroupVersion _ -> {
                 // Metaservers alone ask for it, and only for what the cluster has.
             }
             default -> {
@@ -52,7 +52,7 @@ final class VersionGate {
 
     private void requireKnown(ConsensusGroup system, int version)
             throws RefusedException, MetadataUnavailableException {
-        ClusterMap map = system.answer(new SystemQuery.GetClusterMap()).map();
+        ClusterMap map = system.answer(new ClusterQuery.GetClusterMap()).map();
         List<String> obstacles = VersionObstacles.of(map, nodes.current(), version);
         if (!obstacles.isEmpty()) {
             throw new RefusedException(

@@ -10,18 +10,19 @@ import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.metadata.BucketCommand.OpenPartition;
-import io.coffer.common.metadata.BucketCommand.PutObject;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.ExtentSlice;
 import io.coffer.common.metadata.MetadataClient;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionRef;
-import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.VersionSelector;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand.OpenPartition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand.PutObject;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.command.BatchLimits;
@@ -196,8 +197,7 @@ final class CommandLoad {
                 .get();
         Call get = (key, random) -> client.query(
                         GROUP,
-                        new BucketQuery.GetObject(
-                                PARTITION, key, VersionSelector.LATEST, new BucketQuery.Window.Range(0, 1 << 20)))
+                        new ObjectQuery.GetObject(PARTITION, key, VersionSelector.LATEST, new Window.Range(0, 1 << 20)))
                 .get();
         LongFunction<String> name = i -> "key/%012d".formatted(i);
         if (option("fill", 0) > 0) {

@@ -9,13 +9,13 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.coffer.common.id.PartitionId;
-import io.coffer.common.metadata.WriteCondition;
-import io.coffer.metaserver.model.Usage;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.Usage;
 import io.coffer.metaserver.store.GroupKind;
 import io.coffer.metaserver.store.GroupStore;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.StoreResources;
-import io.coffer.metaserver.store.Tables;
 import io.coffer.metaserver.store.Transaction;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -75,7 +75,7 @@ final class DifferingMembersTest {
         try (StoreResources resources = new StoreResources(64 << 20, 32 << 20);
                 GroupStore opened = GroupStore.open(store.toString(), GroupKind.BUCKET, resources)) {
             Transaction tx = opened.begin();
-            tx.put(Tables.COUNTERS, Keys.partition(new PartitionId(1)), new Usage(100, 100, 0, 0, 5000, 0));
+            tx.put(BucketRows.COUNTERS, Keys.partition(new PartitionId(1)), new Usage(100, 100, 0, 0, 5000, 0));
             opened.commit(tx, opened.applied());
         }
     }

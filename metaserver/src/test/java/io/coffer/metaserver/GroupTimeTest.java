@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +32,7 @@ final class GroupTimeTest {
             long made;
             try (RemoteMetadataClient client = cluster.client()) {
                 MetaCluster.tell(client, GROUP, Servers.openPartitionCommand());
-                Reply.PutReply reply = MetaCluster.tell(client, GROUP, put("k", "first", WriteCondition.NONE));
+                PutReply reply = MetaCluster.tell(client, GROUP, put("k", "first", WriteCondition.NONE));
                 made = reply.modifiedMillis();
                 assertThat(client.birthMillis(0)).isGreaterThanOrEqualTo(made);
                 long ahead = made + BEHIND.toMillis();
@@ -51,7 +51,7 @@ final class GroupTimeTest {
         }
     }
 
-    private static Reply.PutReply putAt(RemoteMetadataClient client, long bornMillis) throws RefusedException {
+    private static PutReply putAt(RemoteMetadataClient client, long bornMillis) throws RefusedException {
         RequestId request = RequestId.create(bornMillis, new Random());
         return MetaCluster.call(() -> client.submit(GROUP, request, put("k", "second", WriteCondition.NONE)));
     }

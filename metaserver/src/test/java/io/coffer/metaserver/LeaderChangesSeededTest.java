@@ -3,8 +3,9 @@ package io.coffer.metaserver;
 import static io.coffer.metaserver.Servers.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.WriteCondition;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +77,7 @@ final class LeaderChangesSeededTest {
             int key = random.nextInt(KEYS);
             VersionHistory history = histories.get(key);
             long began = System.nanoTime();
-            Optional<Reply.ObjectReply> read = servers.query(random, Servers.get("key-" + key));
+            Optional<ObjectReply> read = servers.query(random, Servers.get("key-" + key));
             long ended = System.nanoTime();
             String etag = read.map(reply -> reply.version().etag()).orElse("");
             long version =
@@ -106,7 +107,7 @@ final class LeaderChangesSeededTest {
         String recorded = expected == null ? null : expected.isEmpty() ? "-" : expected;
         long began = System.nanoTime();
         try {
-            Optional<Reply.PutReply> reply = servers.submit(random, put(key, etag, condition));
+            Optional<PutReply> reply = servers.submit(random, put(key, etag, condition));
             long ended = System.nanoTime();
             if (reply.isPresent()) {
                 synchronized (history) {

@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -144,7 +145,7 @@ final class LeaderLossTest {
             String etag = "";
             long version = 0;
             try {
-                Reply.ObjectReply read = MetaCluster.ask(client, GROUP, Servers.get("key-" + key));
+                ObjectReply read = MetaCluster.ask(client, GROUP, Servers.get("key-" + key));
                 etag = read.version().etag();
                 version = read.version().version().sequence();
             } catch (RefusedException e) {
@@ -168,7 +169,7 @@ final class LeaderLossTest {
         String recorded = expected == null ? null : expected.isEmpty() ? "-" : expected;
         long began = System.nanoTime();
         try {
-            Reply.PutReply reply = MetaCluster.tell(client, GROUP, put(key, etag, condition));
+            PutReply reply = MetaCluster.tell(client, GROUP, put(key, etag, condition));
             long ended = System.nanoTime();
             synchronized (history) {
                 history.wrote(etag, recorded, began, ended, reply.version().sequence());

@@ -10,11 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.metadata.BucketQuery;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Which queries are answered on the caller's thread, which may be a virtual one, and which are handed over. */
 class LocalMetadataClientTest {
-    private static final BucketQuery.ListObjects LISTING = new BucketQuery.ListObjects(Servers.REF, "", "", "", 10);
+    private static final ObjectQuery.ListObjects LISTING = new ObjectQuery.ListObjects(Servers.REF, "", "", "", 10);
 
     @TempDir
     Path directory;

@@ -21,10 +21,10 @@ import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand.InitializeCluster;
-import io.coffer.common.metadata.SystemQuery.GetClusterId;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.cluster.ClusterCommand.InitializeCluster;
+import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterId;
+import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.metaserver.command.BatchLimits;
 import io.coffer.metaserver.consensus.RaftSettings;
 import java.io.IOException;
@@ -110,7 +110,7 @@ final class MetaServerTest {
     void aRepeatedRequestAnswersWhatItAnsweredAlsoAfterAKill() throws Exception {
         Path copy = directory.resolve("copy");
         RequestId request = request();
-        Reply.PutReply first;
+        PutReply first;
         try (MetaServer server = open(directory.resolve("live"))) {
             openPartition(server.client());
             first = get(server.client().submit(GROUP, request, put("a", "one", IF_ABSENT)));
@@ -134,7 +134,7 @@ final class MetaServerTest {
         try (MetaServer server = open(directory)) {
             openPartition(server.client());
             for (int round = 0; round < 20; round++) {
-                List<CompletableFuture<Reply.PutReply>> attempts = new ArrayList<>();
+                List<CompletableFuture<PutReply>> attempts = new ArrayList<>();
                 for (int i = 0; i < 50; i++) {
                     attempts.add(server.client().submit(GROUP, request(), put("key-" + round, "etag-" + i, IF_ABSENT)));
                 }
@@ -177,13 +177,13 @@ final class MetaServerTest {
                 for (int i = 0; i < written; i += 37) {
                     assertThat(etag(server.client(), "key-" + i)).isEqualTo("etag-" + i);
                 }
-                List<CompletableFuture<Reply.PutReply>> puts = new ArrayList<>();
+                List<CompletableFuture<PutReply>> puts = new ArrayList<>();
                 for (int i = 0; i < 1500; i++) {
                     puts.add(server.client()
                             .submit(GROUP, request(), put("key-" + written, "etag-" + written, WriteCondition.NONE)));
                     written++;
                 }
-                for (CompletableFuture<Reply.PutReply> put : puts) {
+                for (CompletableFuture<PutReply> put : puts) {
                     get(put);
                 }
                 server.checkpoint();
@@ -223,11 +223,11 @@ final class MetaServerTest {
                 base.writeBufferBytes());
         try (MetaServer server = open(directory, config)) {
             openPartition(server.client());
-            List<CompletableFuture<Reply.PutReply>> puts = new ArrayList<>();
+            List<CompletableFuture<PutReply>> puts = new ArrayList<>();
             for (int i = 0; i < 1500; i++) {
                 puts.add(server.client().submit(GROUP, request(), put("key-" + i, "etag-" + i, WriteCondition.NONE)));
             }
-            for (CompletableFuture<Reply.PutReply> put : puts) {
+            for (CompletableFuture<PutReply> put : puts) {
                 get(put);
             }
             server.checkpoint();
@@ -256,12 +256,12 @@ final class MetaServerTest {
                 base.writeBufferBytes());
         try (MetaServer server = open(directory, config)) {
             openPartition(server.client());
-            List<CompletableFuture<Reply.PutReply>> puts = new ArrayList<>();
+            List<CompletableFuture<PutReply>> puts = new ArrayList<>();
             for (int i = 0; i < 2000; i++) {
                 puts.add(server.client().submit(GROUP, request(), put("key-" + i, "etag", WriteCondition.NONE)));
             }
             int turnedAway = 0;
-            for (CompletableFuture<Reply.PutReply> put : puts) {
+            for (CompletableFuture<PutReply> put : puts) {
                 try {
                     get(put);
                 } catch (ExecutionException e) {

@@ -15,24 +15,29 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.io.StorageFile;
-import io.coffer.common.metadata.BackupNotes;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand.ClosePartition;
-import io.coffer.common.metadata.BucketCommand.DeleteObject;
-import io.coffer.common.metadata.BucketCommand.DeleteTarget;
-import io.coffer.common.metadata.BucketCommand.OpenPartition;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.HeldOrphans;
 import io.coffer.common.metadata.MetadataClient;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionRef;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
-import io.coffer.common.metadata.VersionSelector;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.account.AccountCommand;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand.ClosePartition;
+import io.coffer.common.metadata.bucket.PartitionCommand.OpenPartition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.BackupNotes;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.object.DeleteTarget;
+import io.coffer.common.metadata.object.ObjectCommand.DeleteObject;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.metaserver.consensus.LogPosition;
 import io.coffer.metaserver.restore.RestoredMetadata;
 import java.io.IOException;
@@ -57,19 +62,19 @@ final class MetadataRestoreTest {
         Bucket bucket = get(client.submit(
                         GroupId.SYSTEM,
                         request(),
-                        new SystemCommand.CreateBucket(name, name, OWNER, "us-east-1", "", Versioning.UNVERSIONED)))
+                        new BucketCommand.CreateBucket(name, name, OWNER, "us-east-1", "", Versioning.UNVERSIONED)))
                 .bucket();
         Partition partition = bucket.partitions().getFirst();
         get(client.submit(
                 GROUP,
                 request(),
                 new OpenPartition(bucket.id(), partition, bucket.settings().partition())));
-        get(client.submit(GroupId.SYSTEM, request(), new SystemCommand.ActivateBucket(bucket.id())));
+        get(client.submit(GroupId.SYSTEM, request(), new BucketCommand.ActivateBucket(bucket.id())));
         return bucket(client, name);
     }
 
     private static Bucket bucket(MetadataClient client, String name) throws Exception {
-        return get(client.query(GroupId.SYSTEM, new SystemQuery.GetBucket(name)))
+        return get(client.query(GroupId.SYSTEM, new BucketQuery.GetBucket(name)))
                 .bucket();
     }
 
@@ -83,15 +88,15 @@ final class MetadataRestoreTest {
     }
 
     private static String read(MetadataClient client, Bucket bucket, String key) throws Exception {
-        Reply.ObjectReply reply = get(client.query(
-                GROUP, new BucketQuery.GetObject(ref(bucket), key, VersionSelector.LATEST, BucketQuery.Window.NONE)));
+        ObjectReply reply = get(
+                client.query(GROUP, new ObjectQuery.GetObject(ref(bucket), key, VersionSelector.LATEST, Window.NONE)));
         return reply.version().etag();
     }
 
     private static void found(MetadataClient client) throws Exception {
-        get(client.submit(GroupId.SYSTEM, request(), new SystemCommand.InitializeCluster(IDENTITY.cluster())));
+        get(client.submit(GroupId.SYSTEM, request(), new ClusterCommand.InitializeCluster(IDENTITY.cluster())));
         get(client.submit(
-                GroupId.SYSTEM, request(), new SystemCommand.CreateAccount(OWNER, "f".repeat(64), "root", "", true)));
+                GroupId.SYSTEM, request(), new AccountCommand.CreateAccount(OWNER, "f".repeat(64), "root", "", true)));
     }
 
     /** As a backup would: all files, by their paths. */
@@ -151,8 +156,7 @@ final class MetadataRestoreTest {
                 assertThat(next.partitions().getFirst().id())
                         .isGreaterThan(later.partitions().getFirst().id());
                 put(client, next, "four");
-                Reply.DocumentReply held =
-                        get(client.query(GroupId.SYSTEM, new SystemQuery.GetDocument(HeldOrphans.NAME)));
+                DocumentReply held = get(client.query(GroupId.SYSTEM, new ClusterQuery.GetDocument(HeldOrphans.NAME)));
                 assertThat(HeldOrphans.decode(held.value()).restoredMillis()).isEqualTo(NOW);
             }
         }
@@ -180,12 +184,12 @@ final class MetadataRestoreTest {
                             new DeleteTarget("one", null, WriteCondition.NONE, -1, -1, false),
                             Versioning.UNVERSIONED,
                             OWNER)));
-            get(client.submit(GroupId.SYSTEM, request(), new SystemCommand.BeginBucketDeletion(gone)));
+            get(client.submit(GroupId.SYSTEM, request(), new BucketCommand.BeginBucketDeletion(gone)));
             get(client.submit(
                     GROUP,
                     request(),
                     new ClosePartition(gone, deleted.partitions().getFirst().id())));
-            get(client.submit(GroupId.SYSTEM, request(), new SystemCommand.FinishBucketDeletion(gone)));
+            get(client.submit(GroupId.SYSTEM, request(), new BucketCommand.FinishBucketDeletion(gone)));
             create(client, "made");
             // The system group as it was later.
             restore.files().deleteRecursively("0");

@@ -8,12 +8,12 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.io.FileSystem;
-import io.coffer.common.metadata.BucketCommand;
 import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.PartitionRef;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.time.ManualTime;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 final class MetadataSpaceTest {
     private static final long GIB = 1L << 30;
     private static final Command<?> WRITE = Servers.put("key", "etag", WriteCondition.NONE);
-    private static final Command<?> DELETE = new BucketCommand.AbortUpload(
+    private static final Command<?> DELETE = new UploadCommand.AbortUpload(
             new PartitionRef(new BucketId(1), new PartitionId(1), 1), "key", new UploadId(1, 1));
 
     private final ManualTime time = new ManualTime(0);

@@ -3,7 +3,7 @@ package io.coffer.metaserver;
 import static io.coffer.metaserver.Servers.GROUP;
 
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,19 +10,19 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.metadata.BucketCommand.OpenPartition;
-import io.coffer.common.metadata.BucketCommand.PutObject;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.BucketQuery.GetObject;
 import io.coffer.common.metadata.MetadataClient;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionRef;
-import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.VersionSelector;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand.OpenPartition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand.PutObject;
+import io.coffer.common.metadata.object.ObjectQuery.GetObject;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import java.io.IOException;
@@ -114,11 +114,11 @@ final class Servers {
     }
 
     static GetObject get(String key) {
-        return new GetObject(REF, key, VersionSelector.LATEST, BucketQuery.Window.NONE);
+        return new GetObject(REF, key, VersionSelector.LATEST, Window.NONE);
     }
 
     static String etag(MetadataClient client, String key) throws Exception {
-        Reply.ObjectReply reply = get(client.query(GROUP, get(key)));
+        ObjectReply reply = get(client.query(GROUP, get(key)));
         return reply.version().etag();
     }
 

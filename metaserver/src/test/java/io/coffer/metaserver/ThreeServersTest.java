@@ -5,7 +5,7 @@ import static io.coffer.metaserver.Servers.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.object.WriteCondition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.SystemCommand.RaiseClusterVersion;
-import io.coffer.common.metadata.SystemQuery.GetClusterId;
+import io.coffer.common.metadata.cluster.ClusterCommand.RaiseClusterVersion;
+import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,9 +1,12 @@
 package io.coffer.common.cluster;
 
+import io.coffer.common.codec.Messages;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.proto.metadata.ValueMessages;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -56,5 +59,37 @@ public record ClusterMap(
                 volumes.stream().collect(Collectors.toMap(Volume::id, Function.identity())),
                 groups.stream().collect(Collectors.toMap(MetadataGroup::id, Function.identity())),
                 removed.stream().collect(Collectors.toMap(RemovedNode::id, Function.identity())));
+    }
+
+    /** Lists ascend by id, so that equal maps have equal bytes. */
+    public ValueMessages.ClusterMap toMessage() {
+        ValueMessages.ClusterMap.Builder m =
+                ValueMessages.ClusterMap.newBuilder().setRevision(revision);
+        nodes.values().stream()
+                .sorted(Comparator.comparing(node -> node.id().value()))
+                .forEach(node -> m.addNodes(node.toMessage()));
+        disks.values().stream()
+                .sorted(Comparator.comparing(disk -> disk.id().value()))
+                .forEach(disk -> m.addDisks(disk.toMessage()));
+        volumes.values().stream()
+                .sorted(Comparator.comparing(Volume::id))
+                .forEach(volume -> m.addVolumes(volume.toMessage()));
+        groups.values().stream()
+                .sorted(Comparator.comparing(MetadataGroup::id))
+                .forEach(group -> m.addGroups(group.toMessage()));
+        removed.values().stream()
+                .sorted(Comparator.comparing(node -> node.id().value()))
+                .forEach(node -> m.addGone(node.toMessage()));
+        return m.build();
+    }
+
+    public static ClusterMap fromMessage(ValueMessages.ClusterMap m) {
+        return ClusterMap.of(
+                m.getRevision(),
+                Messages.map(m.getNodesList(), Node::fromMessage),
+                Messages.map(m.getDisksList(), Disk::fromMessage),
+                Messages.map(m.getVolumesList(), Volume::fromMessage),
+                Messages.map(m.getGroupsList(), MetadataGroup::fromMessage),
+                Messages.map(m.getGoneList(), RemovedNode::fromMessage));
     }
 }

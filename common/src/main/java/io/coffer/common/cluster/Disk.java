@@ -1,7 +1,9 @@
 package io.coffer.common.cluster;
 
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
+import io.coffer.proto.metadata.ValueMessages;
 
 /**
  * A disk as the cluster sees it. {@code totalBytes} and {@code freeBytes} are what its dataserver last reported.
@@ -16,6 +18,44 @@ public record Disk(DiskId id, NodeId node, String path, State state, long totalB
         /** Reads and deletes; too full, or mounted read-only. */
         READ_ONLY,
         /** Neither: an fsync or the medium failed; its chunks are rebuilt elsewhere. */
-        FAILED
+        FAILED;
+
+        public ValueMessages.DiskState toMessage() {
+            return switch (this) {
+                case HEALTHY -> ValueMessages.DiskState.HEALTHY;
+                case READ_ONLY -> ValueMessages.DiskState.DISK_READ_ONLY;
+                case FAILED -> ValueMessages.DiskState.FAILED;
+            };
+        }
+
+        public static State fromMessage(ValueMessages.DiskState m) {
+            return switch (m) {
+                case HEALTHY -> State.HEALTHY;
+                case DISK_READ_ONLY -> State.READ_ONLY;
+                case FAILED -> State.FAILED;
+                case UNRECOGNIZED -> throw new IllegalArgumentException("unknown disk state");
+            };
+        }
+    }
+
+    public ValueMessages.Disk toMessage() {
+        return ValueMessages.Disk.newBuilder()
+                .setId(IdCodec.encode(id))
+                .setNode(IdCodec.encode(node))
+                .setPath(path)
+                .setState(state.toMessage())
+                .setTotalBytes(totalBytes)
+                .setFreeBytes(freeBytes)
+                .build();
+    }
+
+    public static Disk fromMessage(ValueMessages.Disk m) {
+        return new Disk(
+                IdCodec.disk(m.getId()),
+                IdCodec.node(m.getNode()),
+                m.getPath(),
+                State.fromMessage(m.getState()),
+                m.getTotalBytes(),
+                m.getFreeBytes());
     }
 }

@@ -1,7 +1,9 @@
 package io.coffer.common.cluster;
 
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
+import io.coffer.proto.metadata.ValueMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,5 +65,29 @@ public record Member(
     /** Whether it is the same slot of the same disk, however far it is. */
     public boolean isSameDisk(Member other) {
         return node.equals(other.node) && disk.equals(other.disk);
+    }
+
+    public ValueMessages.Member toMessage() {
+        ValueMessages.Member.Builder m = ValueMessages.Member.newBuilder()
+                .setNode(IdCodec.encode(node))
+                .setDisk(IdCodec.encode(disk))
+                .setBehindSinceMillis(behindSinceMillis);
+        if (previous != null) {
+            m.setPreviousNode(IdCodec.encode(previous.node()))
+                    .setPreviousDisk(IdCodec.encode(previous.disk()))
+                    .setPreviousComplete(previousComplete);
+        }
+        return m.build();
+    }
+
+    public static Member fromMessage(ValueMessages.Member m) {
+        return new Member(
+                IdCodec.node(m.getNode()),
+                IdCodec.disk(m.getDisk()),
+                m.getBehindSinceMillis(),
+                m.hasPreviousDisk()
+                        ? new Place(IdCodec.node(m.getPreviousNode()), IdCodec.disk(m.getPreviousDisk()))
+                        : null,
+                m.getPreviousComplete());
     }
 }

@@ -1,7 +1,10 @@
 package io.coffer.common.cluster;
 
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.codec.Messages;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.proto.metadata.ValueMessages;
 import java.util.Collection;
 import java.util.List;
 
@@ -35,5 +38,22 @@ public record MetadataGroup(GroupId id, List<NodeId> members, boolean founding, 
     public MetadataGroup withBehind(Collection<NodeId> nodes) {
         return new MetadataGroup(
                 id, members, founding, members.stream().filter(nodes::contains).toList());
+    }
+
+    public ValueMessages.MetadataGroup toMessage() {
+        return ValueMessages.MetadataGroup.newBuilder()
+                .setId(id.value())
+                .addAllMembers(Messages.map(members, IdCodec::encode))
+                .setFounding(founding)
+                .addAllBehind(Messages.map(behind, IdCodec::encode))
+                .build();
+    }
+
+    public static MetadataGroup fromMessage(ValueMessages.MetadataGroup m) {
+        return new MetadataGroup(
+                new GroupId(m.getId()),
+                Messages.map(m.getMembersList(), IdCodec::node),
+                m.getFounding(),
+                Messages.map(m.getBehindList(), IdCodec::node));
     }
 }

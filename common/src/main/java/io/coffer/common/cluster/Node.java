@@ -1,6 +1,8 @@
 package io.coffer.common.cluster;
 
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.NodeId;
+import io.coffer.proto.metadata.ValueMessages;
 
 /**
  * A process of the cluster.
@@ -26,7 +28,24 @@ public record Node(
     public enum Role {
         DATASERVER,
         METASERVER,
-        GATEWAY
+        GATEWAY;
+
+        public ValueMessages.NodeRole toMessage() {
+            return switch (this) {
+                case DATASERVER -> ValueMessages.NodeRole.DATASERVER;
+                case METASERVER -> ValueMessages.NodeRole.METASERVER;
+                case GATEWAY -> ValueMessages.NodeRole.GATEWAY;
+            };
+        }
+
+        public static Role fromMessage(ValueMessages.NodeRole m) {
+            return switch (m) {
+                case DATASERVER -> Role.DATASERVER;
+                case METASERVER -> Role.METASERVER;
+                case GATEWAY -> Role.GATEWAY;
+                case UNRECOGNIZED -> throw new IllegalArgumentException("unknown role");
+            };
+        }
     }
 
     /** Whether it is there. */
@@ -36,7 +55,24 @@ public record Node(
         /** They don't; it may come back at any moment. */
         DOWN,
         /** It has been away for so long that its volumes get other members. */
-        LOST
+        LOST;
+
+        public ValueMessages.NodeState toMessage() {
+            return switch (this) {
+                case UP -> ValueMessages.NodeState.UP;
+                case DOWN -> ValueMessages.NodeState.DOWN;
+                case LOST -> ValueMessages.NodeState.LOST;
+            };
+        }
+
+        public static State fromMessage(ValueMessages.NodeState m) {
+            return switch (m) {
+                case UP -> State.UP;
+                case DOWN -> State.DOWN;
+                case LOST -> State.LOST;
+                case UNRECOGNIZED -> throw new IllegalArgumentException("unknown state of a node");
+            };
+        }
     }
 
     /** A dataserver that is up and has no name. */
@@ -55,5 +91,30 @@ public record Node(
     /** What to call it in messages. */
     public String label() {
         return name.isEmpty() ? id.toString() : name;
+    }
+
+    public ValueMessages.Node toMessage() {
+        return ValueMessages.Node.newBuilder()
+                .setId(IdCodec.encode(id))
+                .setLocation(location)
+                .setAddress(address)
+                .setRole(role.toMessage())
+                .setName(name)
+                .setPeerAddress(peerAddress)
+                .setState(state.toMessage())
+                .setDraining(draining)
+                .build();
+    }
+
+    public static Node fromMessage(ValueMessages.Node m) {
+        return new Node(
+                IdCodec.node(m.getId()),
+                Role.fromMessage(m.getRole()),
+                m.getName(),
+                m.getLocation(),
+                m.getAddress(),
+                m.getPeerAddress(),
+                State.fromMessage(m.getState()),
+                m.getDraining());
     }
 }

@@ -1,5 +1,7 @@
 package io.coffer.common.cluster;
 
+import io.coffer.proto.metadata.ValueMessages;
+
 /** How an extent becomes chunks: {@code copies} whole copies, or {@code data + parity} coded pieces. */
 public sealed interface ProtectionScheme {
     int MAX_COPIES = 5;
@@ -78,5 +80,18 @@ public sealed interface ProtectionScheme {
             throw new IllegalArgumentException("not a protection scheme: " + text, e);
         }
         throw new IllegalArgumentException("not a protection scheme: " + text);
+    }
+
+    default ValueMessages.Scheme toMessage() {
+        ValueMessages.Scheme.Builder m = ValueMessages.Scheme.newBuilder();
+        return switch (this) {
+            case Replicated(int copies) -> m.setCopies(copies).build();
+            case ErasureCoded(int data, int parity) ->
+                m.setData(data).setParity(parity).build();
+        };
+    }
+
+    static ProtectionScheme fromMessage(ValueMessages.Scheme m) {
+        return m.getCopies() != 0 ? new Replicated(m.getCopies()) : new ErasureCoded(m.getData(), m.getParity());
     }
 }

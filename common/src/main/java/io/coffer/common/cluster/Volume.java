@@ -1,6 +1,8 @@
 package io.coffer.common.cluster;
 
+import io.coffer.common.codec.Messages;
 import io.coffer.common.id.VolumeId;
+import io.coffer.proto.metadata.ValueMessages;
 import java.util.List;
 
 /**
@@ -26,5 +28,36 @@ public record Volume(
         if (members.size() != scheme.width()) {
             throw new IllegalArgumentException(scheme + " wants " + scheme.width() + " members, not " + members.size());
         }
+    }
+
+    public ValueMessages.Volume toMessage() {
+        ValueMessages.Volume.Builder m = ValueMessages.Volume.newBuilder()
+                .setId(id.value())
+                .setEpoch(epoch)
+                .setPolicy(policy)
+                .setScheme(scheme.toMessage())
+                .setState(
+                        switch (state) {
+                            case OPEN -> ValueMessages.VolumeState.OPEN;
+                            case READ_ONLY -> ValueMessages.VolumeState.VOLUME_READ_ONLY;
+                        });
+        for (Member member : members) {
+            m.addMembers(member.toMessage());
+        }
+        return m.build();
+    }
+
+    public static Volume fromMessage(ValueMessages.Volume m) {
+        return new Volume(
+                new VolumeId(m.getId()),
+                m.getEpoch(),
+                m.getPolicy(),
+                ProtectionScheme.fromMessage(m.getScheme()),
+                switch (m.getState()) {
+                    case OPEN -> State.OPEN;
+                    case VOLUME_READ_ONLY -> State.READ_ONLY;
+                    case UNRECOGNIZED -> throw new IllegalArgumentException("unknown volume state");
+                },
+                Messages.map(m.getMembersList(), Member::fromMessage));
     }
 }

@@ -1,5 +1,6 @@
 package io.coffer.common.lifecycle;
 
+import io.coffer.proto.metadata.LifecycleMessages;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -48,5 +49,30 @@ public record LifecycleFilter(@Nullable String prefix, Map<String, String> tags,
                 && (largerThan == ANY_SIZE || version.size() > largerThan)
                 && (smallerThan == ANY_SIZE || version.size() < smallerThan)
                 && version.tags().entrySet().containsAll(tags.entrySet());
+    }
+
+    public LifecycleMessages.LifecycleFilter toMessage() {
+        LifecycleMessages.LifecycleFilter.Builder m = LifecycleMessages.LifecycleFilter.newBuilder();
+        if (prefix != null) {
+            m.setPrefix(prefix);
+        }
+        tags.forEach((key, value) -> m.addTagsBuilder().setKey(key).setValue(value));
+        if (largerThan != LifecycleFilter.ANY_SIZE) {
+            m.setLargerThan(largerThan);
+        }
+        if (smallerThan != LifecycleFilter.ANY_SIZE) {
+            m.setSmallerThan(smallerThan);
+        }
+        return m.build();
+    }
+
+    public static LifecycleFilter fromMessage(LifecycleMessages.LifecycleFilter m) {
+        Map<String, String> tags = new LinkedHashMap<>();
+        m.getTagsList().forEach(tag -> tags.put(tag.getKey(), tag.getValue()));
+        return new LifecycleFilter(
+                m.hasPrefix() ? m.getPrefix() : null,
+                tags,
+                m.hasLargerThan() ? m.getLargerThan() : LifecycleFilter.ANY_SIZE,
+                m.hasSmallerThan() ? m.getSmallerThan() : LifecycleFilter.ANY_SIZE);
     }
 }

@@ -1,5 +1,6 @@
 package io.coffer.common.lifecycle;
 
+import io.coffer.proto.metadata.LifecycleMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,15 @@ public record LifecycleRule(
 
         /** Only a delete marker goes, as soon as it is all that there is of its key; not even that where it is false. */
         record LoneMarker(boolean removed) implements Expiration {}
+
+        static @Nullable Expiration fromMessage(LifecycleMessages.LifecycleRule m) {
+            return switch (m.getExpirationCase()) {
+                case EXPIRATION_DAYS -> new Expiration.AfterDays(m.getExpirationDays());
+                case EXPIRATION_DATE_MILLIS -> new Expiration.OnDate(m.getExpirationDateMillis());
+                case EXPIRED_DELETE_MARKER -> new Expiration.LoneMarker(m.getExpiredDeleteMarker());
+                case EXPIRATION_NOT_SET -> null;
+            };
+        }
     }
 
     /**
@@ -36,4 +46,37 @@ public record LifecycleRule(
      * @param newer how many versions, the newest excepted, stay however old they are
      */
     public record Noncurrent(int days, int newer) {}
+
+    public LifecycleMessages.LifecycleRule toMessage() {
+        LifecycleMessages.LifecycleRule.Builder m = LifecycleMessages.LifecycleRule.newBuilder()
+                .setId(id)
+                .setEnabled(enabled)
+                .setPrefixOfRule(prefixOfRule)
+                .setFilter(filter.toMessage())
+                .setAbortDays(abortDays);
+        switch (expiration) {
+            case Expiration.AfterDays(int days) -> m.setExpirationDays(days);
+            case Expiration.OnDate(long millis) -> m.setExpirationDateMillis(millis);
+            case Expiration.LoneMarker(boolean removed) -> m.setExpiredDeleteMarker(removed);
+            case null -> {}
+        }
+        if (noncurrent != null) {
+            m.getNoncurrentBuilder().setDays(noncurrent.days()).setNewerVersions(noncurrent.newer());
+        }
+        return m.build();
+    }
+
+    public static LifecycleRule fromMessage(LifecycleMessages.LifecycleRule m) {
+        return new LifecycleRule(
+                m.getId(),
+                m.getEnabled(),
+                m.getPrefixOfRule(),
+                LifecycleFilter.fromMessage(m.getFilter()),
+                LifecycleRule.Expiration.fromMessage(m),
+                m.hasNoncurrent()
+                        ? new Noncurrent(
+                                m.getNoncurrent().getDays(), m.getNoncurrent().getNewerVersions())
+                        : null,
+                m.getAbortDays());
+    }
 }

@@ -1,4 +1,9 @@
 package io.coffer.common.metadata;
 
-/** A change to one group's state, with every input it needs. */
-public sealed interface Command<R extends Reply> permits SystemCommand, BucketCommand {}
+import io.coffer.proto.metadata.CommandMessages;
+
+/** A change to one group's state, with every input it needs. Each command is a record in the package of its subject. */
+public sealed interface Command<R extends Reply> permits SystemGroupCommand, BucketGroupCommand {
+    /** Sets the field of the envelope that stands for this command. */
+    void writeTo(CommandMessages.Command.Builder envelope);
+}

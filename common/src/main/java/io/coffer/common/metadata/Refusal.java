@@ -1,5 +1,8 @@
 package io.coffer.common.metadata;
 
+import io.coffer.proto.metadata.ValueMessages;
+import org.jspecify.annotations.Nullable;
+
 /** Why a command or query was refused, by the rules or before them. A refused command changed nothing. */
 public enum Refusal {
     NO_SUCH_ACCOUNT,
@@ -58,5 +61,14 @@ public enum Refusal {
     /** The cluster, or the group that was asked, has not reached the version that this needs: an operator has to finish an upgrade. */
     VERSION_TOO_LOW,
     /** The disk that holds the metadata is nearly full. */
-    NO_SPACE
+    NO_SPACE;
+
+    /** The number of a refusal is fixed by values.proto; its name is the same there as here. */
+    public static ValueMessages.Refusal toMessage(@Nullable Refusal refusal) {
+        return refusal == null ? ValueMessages.Refusal.NO_REFUSAL : ValueMessages.Refusal.valueOf(refusal.name());
+    }
+
+    public static @Nullable Refusal fromMessage(ValueMessages.Refusal m) {
+        return m == ValueMessages.Refusal.NO_REFUSAL ? null : Refusal.valueOf(m.name());
+    }
 }

@@ -1,4 +1,4 @@
-/** What the metaserver keeps and answers: commands, queries, replies and values, and the client interface that carries them. */
+/** What commands, queries and replies are, and the client interface that carries them; each subject has a package below. */
 @NullMarked
 package io.coffer.common.metadata;
 

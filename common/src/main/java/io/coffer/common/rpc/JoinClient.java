@@ -2,10 +2,10 @@ package io.coffer.common.rpc;
 
 import com.google.protobuf.ByteString;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
-import io.coffer.common.metadata.wire.ClusterCodec;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
@@ -115,8 +115,8 @@ public final class JoinClient {
         return JoinRequest.newBuilder()
                 .setTokenId(invitation.id())
                 .setTokenSecret(ByteString.copyFrom(invitation.secret()))
-                .setRole(ClusterCodec.encode(applicant.role()))
-                .setNode(ClusterCodec.encode(pending.node().value()))
+                .setRole(applicant.role().toMessage())
+                .setNode(IdCodec.encode(pending.node().value()))
                 .setName(applicant.name())
                 .addAllHosts(applicant.hosts())
                 .setCertificateRequest(pending.request())

@@ -7,8 +7,9 @@ import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.SystemGroupCommand;
+import io.coffer.common.metadata.SystemGroupQuery;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.time.WallClock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -35,12 +36,12 @@ public final class SystemGroup {
         this.random = random;
     }
 
-    public <R extends Reply> R ask(SystemQuery<R> query)
+    public <R extends Reply> R ask(SystemGroupQuery<R> query)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         return await(client.query(GroupId.SYSTEM, query));
     }
 
-    public <R extends Reply> R tell(SystemCommand<R> command)
+    public <R extends Reply> R tell(SystemGroupCommand<R> command)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         return await(
                 client.submit(GroupId.SYSTEM, RequestId.create(client.birthMillis(clock.millis()), random), command));
@@ -48,7 +49,7 @@ public final class SystemGroup {
 
     /** The cluster map as it is now. */
     public ClusterMap map() throws MetadataUnavailableException, RefusedException, InterruptedException {
-        return ask(new SystemQuery.GetClusterMap()).map();
+        return ask(new ClusterQuery.GetClusterMap()).map();
     }
 
     private static <R> R await(CompletableFuture<R> answer)

@@ -8,9 +8,9 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand.MemberCaughtUp;
-import io.coffer.common.metadata.SystemQuery.GetMemberMarks;
+import io.coffer.common.metadata.cluster.ClusterQuery.GetMemberMarks;
+import io.coffer.common.metadata.cluster.MarksReply;
+import io.coffer.common.metadata.cluster.VolumeCommand.MemberCaughtUp;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +83,7 @@ final class CatchUp implements RepairStep {
         BehindMembers.Slot taken = next.get();
         slot = taken;
         // The marks and the members at one moment: what is missed from here on refuses the end of this comparison.
-        Reply.MarksReply start = parts.group().ask(new GetMemberMarks(taken.volume(), taken.index()));
+        MarksReply start = parts.group().ask(new GetMemberMarks(taken.volume(), taken.index()));
         Member mine = start.volume().members().get(taken.index());
         if (mine.isCurrent() || !mine.node().equals(parts.node())) {
             postpone("the map isn't up to date");

@@ -14,7 +14,7 @@ import io.coffer.common.cluster.MemberProgress;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
-import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.cluster.MarksReply;
 import io.coffer.dataserver.chunk.OwnChunks;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -74,7 +74,7 @@ final class Comparison {
      * @param map by which places are given up; it may be older or newer
      * @param threads that copy
      */
-    Comparison(OwnChunks own, ChunkCopier copier, ClusterMap map, Reply.MarksReply start, int index, Executor threads) {
+    Comparison(OwnChunks own, ChunkCopier copier, ClusterMap map, MarksReply start, int index, Executor threads) {
         this.own = own;
         this.copier = copier;
         this.map = map;

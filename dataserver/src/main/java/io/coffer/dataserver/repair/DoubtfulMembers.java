@@ -8,9 +8,9 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand.MarkBehind;
-import io.coffer.common.metadata.SystemCommand.MissedWrite;
+import io.coffer.common.metadata.cluster.BehindReply;
+import io.coffer.common.metadata.cluster.MissedWrite;
+import io.coffer.common.metadata.cluster.VolumeCommand.MarkBehind;
 import io.coffer.dataserver.background.SystemGroup;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,7 +61,7 @@ final class DoubtfulMembers {
         List<MissedWrite> behind = find(map);
         while (!behind.isEmpty()) {
             List<MissedWrite> part = behind.subList(0, Math.min(MAX_AT_A_TIME, behind.size()));
-            Reply.BehindReply reply = group.tell(new MarkBehind(List.copyOf(part)));
+            BehindReply reply = group.tell(new MarkBehind(List.copyOf(part)));
             for (MissedWrite member : part) {
                 if (!reply.stale().contains(member.volume())) {
                     told(map, member);

@@ -14,13 +14,12 @@ import io.coffer.common.chunk.wire.FrameReceiver;
 import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.OutboundFrame;
 import io.coffer.common.chunk.wire.ProtocolException;
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.wire.ClusterCodec;
-import io.coffer.common.metadata.wire.ValueCodec;
 import io.coffer.common.rpc.PeerIdentity;
 import io.coffer.common.rpc.Removal;
 import io.coffer.proto.rpc.ChunkMessages;
@@ -167,10 +166,10 @@ final class ServerConnection implements FrameReceiver {
     }
 
     private void greet(ChunkMessages.Hello hello) {
-        NodeId node = new NodeId(ClusterCodec.uuid(hello.getNode()));
+        NodeId node = new NodeId(IdCodec.uuid(hello.getNode()));
         // Before the look at the dismissed: whoever is dismissed later is found by it.
         greetedAs = node;
-        ClusterId theirs = new ClusterId(ClusterCodec.uuid(hello.getCluster()));
+        ClusterId theirs = new ClusterId(IdCodec.uuid(hello.getCluster()));
         String why = null;
         if (hello.getVersion() < VERSION) {
             why = "the caller speaks no version that this node does";
@@ -198,7 +197,7 @@ final class ServerConnection implements FrameReceiver {
                 FrameType.WELCOME,
                 ChunkMessages.Welcome.newBuilder()
                         .setVersion(VERSION)
-                        .setNode(ClusterCodec.encode(service.node().value()))
+                        .setNode(IdCodec.encode(service.node().value()))
                         .setWindowBytes(service.options().windowBytes())
                         .setMaxStreams(service.options().maxStreamsPerConnection())
                         .setLocates(true)
@@ -330,8 +329,8 @@ final class ServerConnection implements FrameReceiver {
     }
 
     private void list(int stream, ChunkMessages.List list) throws ProtocolException {
-        DiskId disk = new DiskId(ClusterCodec.uuid(list.getDisk()));
-        ExtentId after = list.hasAfter() ? ValueCodec.extent(list.getAfter()) : null;
+        DiskId disk = new DiskId(IdCodec.uuid(list.getDisk()));
+        ExtentId after = list.hasAfter() ? IdCodec.extent(list.getAfter()) : null;
         VolumeId volume = list.hasVolume() ? new VolumeId(list.getVolume()) : null;
         call(
                 stream,
@@ -385,7 +384,7 @@ final class ServerConnection implements FrameReceiver {
     }
 
     private void fence(int stream, ChunkMessages.Fence fence) throws ProtocolException {
-        DiskId disk = new DiskId(ClusterCodec.uuid(fence.getDisk()));
+        DiskId disk = new DiskId(IdCodec.uuid(fence.getDisk()));
         VolumeId volume = new VolumeId(fence.getVolume());
         call(stream, disk, fence.getRequest(), fence.getTimeoutMillis(), () -> {
             service.store().fence(disk, volume, fence.getEpoch());

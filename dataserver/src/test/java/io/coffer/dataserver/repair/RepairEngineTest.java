@@ -21,7 +21,7 @@ import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
-import io.coffer.common.metadata.SystemCommand.MemberCaughtUp;
+import io.coffer.common.metadata.cluster.VolumeCommand.MemberCaughtUp;
 import io.coffer.common.time.ManualTime;
 import io.coffer.dataserver.background.SystemGroup;
 import io.coffer.dataserver.chunk.OpenStore;

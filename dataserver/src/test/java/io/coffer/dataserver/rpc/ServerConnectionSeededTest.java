@@ -8,8 +8,8 @@ import io.coffer.common.chunk.wire.ChunkTransport;
 import io.coffer.common.chunk.wire.FrameEncoder;
 import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.OutboundFrame;
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.io.fault.CrashableFileSystem;
-import io.coffer.common.metadata.wire.ClusterCodec;
 import io.coffer.dataserver.chunk.OpenStore;
 import io.coffer.proto.rpc.ChunkMessages;
 import io.netty.buffer.ByteBuf;
@@ -51,7 +51,7 @@ final class ServerConnectionSeededTest {
                 0,
                 ChunkMessages.Hello.newBuilder()
                         .setVersion(1)
-                        .setCluster(ClusterCodec.encode(OpenStore.CLUSTER.value()))
+                        .setCluster(IdCodec.encode(OpenStore.CLUSTER.value()))
                         .build(),
                 new byte[0]);
     }
@@ -117,7 +117,7 @@ final class ServerConnectionSeededTest {
                         stream,
                         ChunkMessages.List.newBuilder()
                                 .setTimeoutMillis(1000)
-                                .setDisk(ClusterCodec.encode(store.id().value()))
+                                .setDisk(IdCodec.encode(store.id().value()))
                                 .setLimit(random.nextInt(20_000))
                                 .setVolume(random.nextInt(10))
                                 .build(),
@@ -214,7 +214,7 @@ final class ServerConnectionSeededTest {
                     0,
                     ChunkMessages.Hello.newBuilder()
                             .setVersion(1)
-                            .setCluster(ClusterCodec.encode(OpenStore.NODE.value()))
+                            .setCluster(IdCodec.encode(OpenStore.NODE.value()))
                             .build(),
                     new byte[0]);
             byte[] list = frame(

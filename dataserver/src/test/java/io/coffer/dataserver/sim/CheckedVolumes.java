@@ -17,10 +17,10 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand.MarkBehind;
-import io.coffer.common.metadata.SystemCommand.MissedWrite;
-import io.coffer.common.metadata.SystemQuery.GetMemberMarks;
+import io.coffer.common.metadata.cluster.ClusterQuery.GetMemberMarks;
+import io.coffer.common.metadata.cluster.MarksReply;
+import io.coffer.common.metadata.cluster.MissedWrite;
+import io.coffer.common.metadata.cluster.VolumeCommand.MarkBehind;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.ByteBuffer;
@@ -218,7 +218,7 @@ final class CheckedVolumes {
                                     .members()
                                     .size();
                     index++) {
-                Reply.MarksReply before = marks(extent, index);
+                MarksReply before = marks(extent, index);
                 if (before.volume().members().get(index).isCurrent()
                         && !has(extent, before.volume(), index)
                         && acknowledged.containsKey(extent.number())
@@ -229,7 +229,7 @@ final class CheckedVolumes {
         }
     }
 
-    private Reply.MarksReply marks(Extent extent, int index) throws RefusedException {
+    private MarksReply marks(Extent extent, int index) throws RefusedException {
         return metadata.ask(new GetMemberMarks(extent.volume(), index));
     }
 

@@ -16,7 +16,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand.ReportDisk;
+import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
 import io.coffer.common.sim.Simulation;
 import io.coffer.dataserver.DataServerOptions;
 import io.coffer.dataserver.background.MaintenanceRates;

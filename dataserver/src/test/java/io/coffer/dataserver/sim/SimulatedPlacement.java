@@ -7,8 +7,9 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemCommand.RegisterDisk;
+import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
+import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ final class SimulatedPlacement {
     void see(NodeId node, Node.State state) {
         Node known = map().nodes().get(node);
         if (known != null && known.state() != state) {
-            metadata.tell(new SystemCommand.SetNodeState(node, state));
+            metadata.tell(new NodeCommand.SetNodeState(node, state));
         }
     }
 
@@ -63,7 +64,7 @@ final class SimulatedPlacement {
             Disk disk = successor.get();
             List<Member> members = new ArrayList<>(volume.members());
             members.set(index, new Member(disk.node(), disk.id()));
-            metadata.tell(new SystemCommand.UpdateVolume(
+            metadata.tell(new VolumeCommand.UpdateVolume(
                     new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), volume.state(), members),
                     volume.epoch()));
         }

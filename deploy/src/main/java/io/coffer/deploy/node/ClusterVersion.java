@@ -4,7 +4,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.deploy.server.StartException;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,7 +21,7 @@ final class ClusterVersion {
     static void requireKnown(MetadataClient metadata) throws StartException, InterruptedException {
         int version = Waiting.until("can't read the cluster's version: no metaserver answers", () -> {
             try {
-                return Optional.of(metadata.query(GroupId.SYSTEM, new SystemQuery.GetClusterId())
+                return Optional.of(metadata.query(GroupId.SYSTEM, new ClusterQuery.GetClusterId())
                         .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                         .version());
             } catch (ExecutionException e) {

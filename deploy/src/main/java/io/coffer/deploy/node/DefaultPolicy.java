@@ -6,8 +6,8 @@ import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -34,7 +34,7 @@ final class DefaultPolicy {
     /** Empty while the cluster isn't founded, or no metaserver answers. */
     Optional<String> read() throws InterruptedException {
         try {
-            ByteBuffer value = metadata.query(GroupId.SYSTEM, new SystemQuery.GetDocument(NAME))
+            ByteBuffer value = metadata.query(GroupId.SYSTEM, new ClusterQuery.GetDocument(NAME))
                     .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .value();
             String policy = StandardCharsets.UTF_8.decode(value.duplicate()).toString();
@@ -51,7 +51,7 @@ final class DefaultPolicy {
             metadata.submit(
                             GroupId.SYSTEM,
                             RequestId.create(metadata.birthMillis(nowMillis), random),
-                            new SystemCommand.SetDocument(
+                            new ClusterCommand.SetDocument(
                                     NAME, 0, ByteBuffer.wrap(policy.getBytes(StandardCharsets.UTF_8))))
                     .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             return true;

@@ -2,7 +2,7 @@ package io.coffer.deploy.node;
 
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataClient;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.deploy.server.RegionName;
 import io.coffer.deploy.server.StartException;
 import java.time.Duration;
@@ -25,7 +25,7 @@ final class FirstRegion {
 
     private static Optional<Boolean> hasBuckets(MetadataClient metadata) throws InterruptedException {
         try {
-            return Optional.of(!metadata.query(GroupId.SYSTEM, new SystemQuery.ListBuckets(null, "", "", "", 1))
+            return Optional.of(!metadata.query(GroupId.SYSTEM, new BucketQuery.ListBuckets(null, "", "", "", 1))
                     .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .buckets()
                     .isEmpty());

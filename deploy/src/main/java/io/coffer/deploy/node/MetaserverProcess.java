@@ -10,7 +10,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.Ticker;
@@ -200,7 +200,7 @@ final class MetaserverProcess implements RoleProcess {
     private static Optional<CertificateAuthority> storedAuthority(MetaServer meta, ClusterKey key, SecureRandom random)
             throws StartException {
         try {
-            Optional<Reply.DocumentReply> document = meta.storedDocument(AuthorityDocument.NAME);
+            Optional<DocumentReply> document = meta.storedDocument(AuthorityDocument.NAME);
             return document.isPresent()
                     ? Optional.of(AuthorityDocument.open(document.get().value(), key, random))
                     : Optional.empty();

@@ -6,7 +6,7 @@ import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.server.StartException;
 import java.time.Duration;
@@ -41,7 +41,7 @@ final class Registration {
                 metadata.submit(
                                 GroupId.SYSTEM,
                                 RequestId.create(metadata.birthMillis(clock.millis()), random),
-                                new SystemCommand.RegisterNode(node))
+                                new NodeCommand.RegisterNode(node))
                         .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
                 return Optional.of(true);
             } catch (ExecutionException e) {

@@ -1,10 +1,10 @@
 package io.coffer.deploy.node;
 
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.Account;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.deploy.server.RootCredentials;
 import io.coffer.deploy.server.StartException;
 import io.coffer.gateway.Gateway;
@@ -36,7 +36,7 @@ final class RootKey {
         Waiting.until("the root account's key can't be stored: no metaserver answers", () -> {
             try {
                 Optional<Account> root = metadata
-                        .query(GroupId.SYSTEM, new SystemQuery.ListAccounts())
+                        .query(GroupId.SYSTEM, new AccountQuery.ListAccounts())
                         .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                         .accounts()
                         .stream()

@@ -1,6 +1,6 @@
 package io.coffer.deploy.server;
 
-import io.coffer.common.metadata.HeldOrphans;
+import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.deploy.server.FigureTable.Figure;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.MetaServer.GroupStatus;

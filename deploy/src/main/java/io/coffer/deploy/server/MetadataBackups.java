@@ -12,13 +12,13 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.StorageFile;
-import io.coffer.common.metadata.BackupNotes;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.BackupNotes;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.background.SystemGroup;
 import io.coffer.deploy.backup.BackupPlace;
@@ -306,7 +306,7 @@ final class MetadataBackups implements Backups, AutoCloseable {
 
     private Optional<Kept> kept() throws MetadataUnavailableException, RefusedException, InterruptedException {
         try {
-            Reply.DocumentReply document = group.ask(new SystemQuery.GetDocument(BackupNotes.NAME));
+            DocumentReply document = group.ask(new ClusterQuery.GetDocument(BackupNotes.NAME));
             return Optional.of(new Kept(document.revision(), BackupNotes.decode(document.value())));
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.NO_SUCH_DOCUMENT) {
@@ -326,7 +326,7 @@ final class MetadataBackups implements Backups, AutoCloseable {
         if (before.map(Kept::notes).equals(Optional.of(notes))) {
             return;
         }
-        group.tell(new SystemCommand.SetDocument(
+        group.tell(new ClusterCommand.SetDocument(
                 BackupNotes.NAME, before.map(Kept::revision).orElse(0L), notes.encode()));
     }
 

@@ -3,7 +3,7 @@ package io.coffer.deploy.server;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.lifecycle.LifecycleDay;
-import io.coffer.common.metadata.ObjectOwnership;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.access.acl.AclMode;

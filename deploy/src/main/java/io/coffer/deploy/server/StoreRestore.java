@@ -15,7 +15,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.io.StorageFile;
-import io.coffer.common.metadata.BackupNotes;
+import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.common.unit.DataSize;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Account;
+import io.coffer.common.metadata.account.Account;
 import io.coffer.gateway.admin.AdminService;
 import io.coffer.gateway.auth.AuthSettings;
 import io.coffer.gateway.auth.Authenticator;

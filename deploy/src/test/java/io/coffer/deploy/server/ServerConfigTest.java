@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
-import io.coffer.common.metadata.ObjectOwnership;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
 import io.coffer.gateway.auth.SigV2;
 import java.util.Map;
 import java.util.Set;

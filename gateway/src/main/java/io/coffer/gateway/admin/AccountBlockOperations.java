@@ -1,8 +1,8 @@
 package io.coffer.gateway.admin;
 
-import io.coffer.common.metadata.Account;
-import io.coffer.common.metadata.PublicAccessBlock;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.gateway.auth.AccountBlocks;
 import io.coffer.gateway.error.RequestException;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package io.coffer.gateway.admin;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.AccessKey;
-import io.coffer.common.metadata.Account;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.account.AccessKey;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountCommand;
+import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.gateway.auth.Secret;
 import io.coffer.gateway.auth.SecretSealer;
 import io.coffer.gateway.client.MetadataService;
@@ -57,12 +57,12 @@ public final class AccountKeys {
     }
 
     public List<Account> accounts() throws RefusedException, RequestException {
-        return metadata.ask(new SystemQuery.ListAccounts()).accounts();
+        return metadata.ask(new AccountQuery.ListAccounts()).accounts();
     }
 
     /** @param account whose, or null for all */
     public List<AccessKey> keys(@Nullable AccountId account) throws RefusedException, RequestException {
-        return metadata.ask(new SystemQuery.ListAccessKeys(account)).keys();
+        return metadata.ask(new AccountQuery.ListAccessKeys(account)).keys();
     }
 
     /** ACCOUNT_EXISTS when the name is taken. */
@@ -72,7 +72,7 @@ public final class AccountKeys {
             byte[] canonical = new byte[CANONICAL_ID_BYTES];
             random.nextBytes(canonical);
             try {
-                return metadata.tell(new SystemCommand.CreateAccount(
+                return metadata.tell(new AccountCommand.CreateAccount(
                                 id, HexFormat.of().formatHex(canonical), name, email, false))
                         .account();
             } catch (RefusedException e) {
@@ -102,7 +102,7 @@ public final class AccountKeys {
 
     private void createKey(AccountId account, NewKey key, String description)
             throws RefusedException, RequestException {
-        metadata.tell(new SystemCommand.CreateAccessKey(
+        metadata.tell(new AccountCommand.CreateAccessKey(
                 key.accessKey(), account, sealer.seal(key.accessKey(), Secret.of(key.secretKey())), description));
     }
 
@@ -119,7 +119,7 @@ public final class AccountKeys {
             if (key.accessKey().equals(accessKey) && key.enabled() && opensTo(key, secretKey)) {
                 there = true;
             } else if (key.accessKey().equals(accessKey) || key.description().equals(ROOT_KEY)) {
-                metadata.tell(new SystemCommand.DeleteAccessKey(key.accessKey()));
+                metadata.tell(new AccountCommand.DeleteAccessKey(key.accessKey()));
             }
         }
         if (!there) {
@@ -136,19 +136,19 @@ public final class AccountKeys {
     }
 
     public void setAccountEnabled(AccountId account, boolean enabled) throws RefusedException, RequestException {
-        metadata.tell(new SystemCommand.SetAccountEnabled(account, enabled));
+        metadata.tell(new AccountCommand.SetAccountEnabled(account, enabled));
     }
 
     public void deleteAccount(AccountId account) throws RefusedException, RequestException {
-        metadata.tell(new SystemCommand.DeleteAccount(account));
+        metadata.tell(new AccountCommand.DeleteAccount(account));
     }
 
     public void setKeyEnabled(String accessKey, boolean enabled) throws RefusedException, RequestException {
-        metadata.tell(new SystemCommand.SetAccessKeyEnabled(accessKey, enabled));
+        metadata.tell(new AccountCommand.SetAccessKeyEnabled(accessKey, enabled));
     }
 
     public void deleteKey(String accessKey) throws RefusedException, RequestException {
-        metadata.tell(new SystemCommand.DeleteAccessKey(accessKey));
+        metadata.tell(new AccountCommand.DeleteAccessKey(accessKey));
     }
 
     private String text(String alphabet, int length) {

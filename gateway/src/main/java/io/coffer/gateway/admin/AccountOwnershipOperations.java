@@ -1,8 +1,8 @@
 package io.coffer.gateway.admin;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.ObjectOwnership;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.s3.operation.bucket.NewBuckets;
 import io.coffer.gateway.xml.OwnershipControls;

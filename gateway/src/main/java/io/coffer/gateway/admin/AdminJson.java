@@ -1,12 +1,12 @@
 package io.coffer.gateway.admin;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.AccessKey;
-import io.coffer.common.metadata.Account;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.PublicAccessBlock;
-import io.coffer.common.metadata.Purge;
-import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.account.AccessKey;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
+import io.coffer.common.metadata.bucket.Purge;
+import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.gateway.admin.AccountKeys.NewKey;
 import java.time.Instant;
 import java.util.List;
@@ -138,18 +138,16 @@ final class AdminJson {
             long deleteMarkers,
             long uploads,
             long bytes) {
-        static BucketUsage of(Bucket bucket, Map<AccountId, String> names, List<Reply.UsageReply> partitions) {
+        static BucketUsage of(Bucket bucket, Map<AccountId, String> names, List<UsageReply> partitions) {
             return new BucketUsage(
                     bucket.name(),
                     bucket.owner().value(),
                     names.getOrDefault(bucket.owner(), ""),
-                    partitions.stream().mapToLong(Reply.UsageReply::objects).sum(),
-                    partitions.stream().mapToLong(Reply.UsageReply::versions).sum(),
-                    partitions.stream()
-                            .mapToLong(Reply.UsageReply::deleteMarkers)
-                            .sum(),
-                    partitions.stream().mapToLong(Reply.UsageReply::uploads).sum(),
-                    partitions.stream().mapToLong(Reply.UsageReply::bytes).sum());
+                    partitions.stream().mapToLong(UsageReply::objects).sum(),
+                    partitions.stream().mapToLong(UsageReply::versions).sum(),
+                    partitions.stream().mapToLong(UsageReply::deleteMarkers).sum(),
+                    partitions.stream().mapToLong(UsageReply::uploads).sum(),
+                    partitions.stream().mapToLong(UsageReply::bytes).sum());
         }
     }
 

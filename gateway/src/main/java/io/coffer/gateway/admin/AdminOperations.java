@@ -1,15 +1,17 @@
 package io.coffer.gateway.admin;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.AccessKey;
-import io.coffer.common.metadata.Account;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.Partition;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.account.AccessKey;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.common.metadata.bucket.GetUsage;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -103,8 +105,7 @@ final class AdminOperations {
 
     /** Names the buckets that stand in the way. */
     private AdminException ownsBuckets(Account account) throws RefusedException, RequestException {
-        Reply.BucketsReply owned =
-                metadata.ask(new SystemQuery.ListBuckets(account.id(), "", "", "", MAX_NAMED_BUCKETS));
+        BucketsReply owned = metadata.ask(new BucketQuery.ListBuckets(account.id(), "", "", "", MAX_NAMED_BUCKETS));
         String names = owned.buckets().stream().map(Bucket::name).collect(Collectors.joining(", "));
         return AdminException.ownsBuckets(owned.truncated() ? names + " and more" : names);
     }
@@ -170,7 +171,7 @@ final class AdminOperations {
     private String existingKey(AdminRequest request) throws AdminException, RefusedException, RequestException {
         String accessKey = request.path().get(1);
         try {
-            return metadata.ask(new SystemQuery.GetAccessKey(accessKey)).key().accessKey();
+            return metadata.ask(new AccountQuery.GetAccessKey(accessKey)).key().accessKey();
         } catch (RefusedException e) {
             throw e.refusal() == Refusal.NO_SUCH_ACCESS_KEY
                     ? AdminException.noSuchKey(accessKey)
@@ -187,7 +188,7 @@ final class AdminOperations {
     // Buckets and usage
 
     Object listBuckets(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        Reply.BucketsReply page = buckets(request);
+        BucketsReply page = buckets(request);
         Map<AccountId, String> names = accountNames();
         return new AdminJson.Page<>(
                 page.buckets().stream()
@@ -224,7 +225,7 @@ final class AdminOperations {
             }
         }
         buckets.purge(bucket);
-        return metadata.ask(new SystemQuery.ListPurges()).purges().stream()
+        return metadata.ask(new BucketQuery.ListPurges()).purges().stream()
                 .filter(purge -> purge.bucket().id().equals(bucket.id()))
                 .findFirst()
                 .map(AdminJson.ListedPurge::of)
@@ -232,13 +233,13 @@ final class AdminOperations {
     }
 
     Object purges(AdminRequest request) throws RefusedException, RequestException {
-        return AdminJson.Page.all(metadata.ask(new SystemQuery.ListPurges()).purges().stream()
+        return AdminJson.Page.all(metadata.ask(new BucketQuery.ListPurges()).purges().stream()
                 .map(AdminJson.ListedPurge::of)
                 .toList());
     }
 
     Object usage(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        Reply.BucketsReply page = buckets(request);
+        BucketsReply page = buckets(request);
         Map<AccountId, String> names = accountNames();
         List<AdminJson.BucketUsage> items = new ArrayList<>();
         for (Bucket bucket : page.buckets()) {
@@ -249,12 +250,11 @@ final class AdminOperations {
         return new AdminJson.Page<>(items, next(page));
     }
 
-    private List<Reply.UsageReply> usage(Bucket bucket) throws RefusedException, RequestException {
-        List<Reply.UsageReply> partitions = new ArrayList<>();
+    private List<UsageReply> usage(Bucket bucket) throws RefusedException, RequestException {
+        List<UsageReply> partitions = new ArrayList<>();
         for (Partition partition : bucket.partitions()) {
             try {
-                partitions.add(metadata.ask(
-                        partition.group(), new BucketQuery.GetUsage(MetadataService.ref(bucket, partition))));
+                partitions.add(metadata.ask(partition.group(), new GetUsage(MetadataService.ref(bucket, partition))));
             } catch (RefusedException e) {
                 // A partition that was split, moved or closed since the page was read; its successors are counted next
                 // time.
@@ -266,12 +266,12 @@ final class AdminOperations {
         return partitions;
     }
 
-    private Reply.BucketsReply buckets(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        return metadata.ask(new SystemQuery.ListBuckets(
+    private BucketsReply buckets(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        return metadata.ask(new BucketQuery.ListBuckets(
                 null, request.parameter("prefix"), request.parameter("after"), "", request.limit()));
     }
 
-    private static @Nullable String next(Reply.BucketsReply page) {
+    private static @Nullable String next(BucketsReply page) {
         return page.truncated() ? page.buckets().getLast().name() : null;
     }
 }

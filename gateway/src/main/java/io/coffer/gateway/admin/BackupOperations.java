@@ -1,9 +1,9 @@
 package io.coffer.gateway.admin;
 
-import io.coffer.common.metadata.BackupNotes;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.BackupNotes;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import java.time.Instant;
@@ -49,7 +49,7 @@ final class BackupOperations {
     /** When the newest backup was made that is whole; empty if there is none. */
     String newest() throws RefusedException, RequestException {
         try {
-            long last = BackupNotes.decode(metadata.ask(new SystemQuery.GetDocument(BackupNotes.NAME))
+            long last = BackupNotes.decode(metadata.ask(new ClusterQuery.GetDocument(BackupNotes.NAME))
                             .value())
                     .lastMillis();
             return last == 0 ? "" : Instant.ofEpochMilli(last).toString();

@@ -6,7 +6,7 @@ import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.metadata.JoinToken;
+import io.coffer.common.metadata.cluster.JoinToken;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

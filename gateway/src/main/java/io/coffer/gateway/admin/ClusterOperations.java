@@ -10,8 +10,8 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import java.time.InstantSource;
@@ -53,20 +53,20 @@ final class ClusterOperations {
     /** What is on it moves to others; it takes no new volumes. */
     @Nullable
     Object drainNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        metadata.tell(new SystemCommand.SetNodeDraining(node(request).id(), true));
+        metadata.tell(new NodeCommand.SetNodeDraining(node(request).id(), true));
         return null;
     }
 
     @Nullable
     Object undrainNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        metadata.tell(new SystemCommand.SetNodeDraining(node(request).id(), false));
+        metadata.tell(new NodeCommand.SetNodeDraining(node(request).id(), false));
         return null;
     }
 
     /** Of a node that nothing is on any more. */
     @Nullable
     Object removeNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        metadata.tell(new SystemCommand.RemoveNode(node(request).id()));
+        metadata.tell(new NodeCommand.RemoveNode(node(request).id()));
         return null;
     }
 
@@ -97,7 +97,7 @@ final class ClusterOperations {
             if (!group.members().contains(added)) {
                 List<NodeId> members = new ArrayList<>(group.members());
                 members.add(added);
-                metadata.tell(new SystemCommand.SetGroup(new MetadataGroup(group.id(), members)));
+                metadata.tell(new NodeCommand.SetGroup(new MetadataGroup(group.id(), members)));
             }
         }
         return null;
@@ -134,7 +134,7 @@ final class ClusterOperations {
             if (group.members().contains(removed)) {
                 List<NodeId> members = new ArrayList<>(group.members());
                 members.remove(removed);
-                metadata.tell(new SystemCommand.SetGroup(new MetadataGroup(group.id(), members)));
+                metadata.tell(new NodeCommand.SetGroup(new MetadataGroup(group.id(), members)));
             }
         }
         return null;
@@ -173,7 +173,7 @@ final class ClusterOperations {
 
     Object status(AdminRequest request) throws RefusedException, RequestException {
         ClusterMap map = map();
-        ClusterId cluster = metadata.ask(new SystemQuery.GetClusterId()).cluster();
+        ClusterId cluster = metadata.ask(new ClusterQuery.GetClusterId()).cluster();
         List<Disk> now = disks.now(map);
         String notReady = parts.readiness().get().orElse("");
         return new ClusterJson.Status(
@@ -232,6 +232,6 @@ final class ClusterOperations {
     }
 
     private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.ask(new SystemQuery.GetClusterMap()).map();
+        return metadata.ask(new ClusterQuery.GetClusterMap()).map();
     }
 }

@@ -7,8 +7,8 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import java.util.Comparator;
@@ -143,7 +143,7 @@ final class DiskOperations {
                 Disk given =
                         new Disk(disk.id(), disk.node(), "", Disk.State.FAILED, disk.totalBytes(), disk.freeBytes());
                 // At sequence 0 it has nothing that anybody relies on, should it come back.
-                metadata.tell(new SystemCommand.RegisterDisk(given, 0));
+                metadata.tell(new NodeCommand.RegisterDisk(given, 0));
             }
         }
         return null;
@@ -159,7 +159,7 @@ final class DiskOperations {
     @Nullable
     Object remove(AdminRequest request) throws AdminException, RefusedException, RequestException {
         DiskId id = disk(map(), request).id();
-        metadata.tell(new SystemCommand.RemoveDisk(id));
+        metadata.tell(new NodeCommand.RemoveDisk(id));
         return null;
     }
 
@@ -172,6 +172,6 @@ final class DiskOperations {
     }
 
     private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.ask(new SystemQuery.GetClusterMap()).map();
+        return metadata.ask(new ClusterQuery.GetClusterMap()).map();
     }
 }

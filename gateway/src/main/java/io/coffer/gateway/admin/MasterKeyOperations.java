@@ -1,12 +1,12 @@
 package io.coffer.gateway.admin;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Account;
-import io.coffer.common.metadata.GroupRewrap;
-import io.coffer.common.metadata.KeyRewrap;
-import io.coffer.common.metadata.KeyUsers;
-import io.coffer.common.metadata.MasterKey;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.encryption.GroupRewrap;
+import io.coffer.common.metadata.encryption.KeyRewrap;
+import io.coffer.common.metadata.encryption.KeyUsers;
+import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.kms.KeyStore;
 import io.coffer.gateway.kms.KeyStoreException;

@@ -2,13 +2,13 @@ package io.coffer.gateway.admin;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.metadata.HeldOrphans;
-import io.coffer.common.metadata.HeldOrphans.Reason;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.cluster.HeldOrphans.Reason;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import java.util.Comparator;
@@ -43,7 +43,7 @@ final class OrphanOperations {
 
     private Kept kept() throws RefusedException, RequestException {
         try {
-            Reply.DocumentReply document = metadata.ask(new SystemQuery.GetDocument(HeldOrphans.NAME));
+            DocumentReply document = metadata.ask(new ClusterQuery.GetDocument(HeldOrphans.NAME));
             return new Kept(document.revision(), HeldOrphans.decode(document.value()));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
@@ -58,7 +58,7 @@ final class OrphanOperations {
     }
 
     Object list(AdminRequest request) throws RefusedException, RequestException {
-        ClusterMap map = metadata.ask(new SystemQuery.GetClusterMap()).map();
+        ClusterMap map = metadata.ask(new ClusterQuery.GetClusterMap()).map();
         return AdminJson.Page.all(held().items().stream()
                 .map(item -> ListedOrphans.of(map, item))
                 .sorted(Comparator.comparing(ListedOrphans::node).thenComparing(ListedOrphans::path))
@@ -82,7 +82,7 @@ final class OrphanOperations {
                     "OlderThanMetadata",
                     "these chunks are older than the metadata, which can't know of them: see docs/operations/recover.md");
         }
-        metadata.tell(new SystemCommand.SetDocument(
+        metadata.tell(new ClusterCommand.SetDocument(
                 HeldOrphans.NAME,
                 kept.revision(),
                 kept.held().allow(items.getFirst().disk()).encode()));

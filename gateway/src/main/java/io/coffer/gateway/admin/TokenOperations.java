@@ -1,10 +1,10 @@
 package io.coffer.gateway.admin;
 
 import io.coffer.common.cluster.Node;
-import io.coffer.common.metadata.JoinToken;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.JoinToken;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.unit.Durations;
 import io.coffer.gateway.client.MetadataService;
@@ -50,7 +50,7 @@ final class TokenOperations {
                         "OneProcess",
                         "this store is one process and has no certificate authority: nothing can join"));
         Invitation invitation = Invitation.make(issuer, random);
-        metadata.tell(new SystemCommand.CreateToken(
+        metadata.tell(new ClusterCommand.CreateToken(
                 invitation.id(), role, ByteBuffer.wrap(invitation.secretHash()), expires.toEpochMilli()));
         return new ClusterJson.CreatedToken(
                 invitation.text(),
@@ -74,12 +74,12 @@ final class TokenOperations {
             throw new AdminException(
                     404, "NoSuchToken", "there is no such token; its id is what comes before the first dot");
         }
-        metadata.tell(new SystemCommand.DeleteToken(id));
+        metadata.tell(new ClusterCommand.DeleteToken(id));
         return null;
     }
 
     private List<JoinToken> tokens() throws RefusedException, RequestException {
-        return metadata.ask(new SystemQuery.ListTokens()).tokens();
+        return metadata.ask(new ClusterQuery.ListTokens()).tokens();
     }
 
     private static Node.Role role(String named) throws AdminException {

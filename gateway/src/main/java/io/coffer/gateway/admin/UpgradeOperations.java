@@ -9,9 +9,9 @@ import io.coffer.common.cluster.VersionObstacles;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterIdReply;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ final class UpgradeOperations {
 
     private Status status() throws RefusedException, RequestException {
         ClusterMap map = map();
-        Reply.ClusterIdReply cluster = metadata.ask(new SystemQuery.GetClusterId());
+        ClusterIdReply cluster = metadata.ask(new ClusterQuery.GetClusterId());
         int newest = cluster.nodes().entrySet().stream()
                 .filter(node -> map.nodes().containsKey(node.getKey()))
                 .mapToInt(node -> node.getValue().newest())
@@ -90,7 +90,7 @@ final class UpgradeOperations {
                     "the cluster stays at version " + before.version() + ": " + String.join(", ", before.waitsFor()));
         }
         // The leader looks once more: only it knows who was heard until now.
-        metadata.tell(new SystemCommand.RaiseClusterVersion(before.newest()));
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(before.newest()));
         return status();
     }
 
@@ -135,6 +135,6 @@ final class UpgradeOperations {
     }
 
     private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.ask(new SystemQuery.GetClusterMap()).map();
+        return metadata.ask(new ClusterQuery.GetClusterMap()).map();
     }
 }

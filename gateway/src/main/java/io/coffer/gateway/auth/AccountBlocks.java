@@ -1,7 +1,7 @@
 package io.coffer.gateway.auth;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.PublicAccessBlock;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.gateway.client.AccountDocuments;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;

@@ -1,11 +1,11 @@
 package io.coffer.gateway.auth;
 
-import io.coffer.common.metadata.AccessControlList;
-import io.coffer.common.metadata.AccessControlList.Permission;
-import io.coffer.common.metadata.Account;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.ObjectOwnership;
-import io.coffer.common.metadata.ObjectVersion;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.AccessControlList.Permission;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
+import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.access.acl.AclMode;
 import io.coffer.gateway.access.acl.AclRules;
 import io.coffer.gateway.access.policy.BucketPolicy;

@@ -1,10 +1,10 @@
 package io.coffer.gateway.auth;
 
-import io.coffer.common.metadata.AccessKey;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.account.AccessKey;
+import io.coffer.common.metadata.account.AccessKeyReply;
+import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.client.Refusals;
 import io.coffer.gateway.error.RequestException;
@@ -67,7 +67,7 @@ public final class ClusterCredentials implements CredentialSource {
 
     private Optional<Credential> ask(String accessKey) throws RequestException {
         try {
-            Reply.AccessKeyReply reply = metadata.ask(new SystemQuery.GetAccessKey(accessKey));
+            AccessKeyReply reply = metadata.ask(new AccountQuery.GetAccessKey(accessKey));
             AccessKey key = reply.key();
             Secret secret = sealer.open(accessKey, key.sealedSecret());
             return Optional.of(new Credential(accessKey, secret, reply.account(), key.enabled()));

@@ -1,6 +1,6 @@
 package io.coffer.gateway.auth;
 
-import io.coffer.common.metadata.Account;
+import io.coffer.common.metadata.account.Account;
 
 /**
  * An access key that exists, with the secret that signs for it.

@@ -1,8 +1,8 @@
 package io.coffer.gateway.auth;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.PublicAccessBlock;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.request.PublicBlocks;
 import org.jspecify.annotations.Nullable;

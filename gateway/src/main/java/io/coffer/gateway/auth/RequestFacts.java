@@ -1,10 +1,10 @@
 package io.coffer.gateway.auth;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.ObjectVersion;
-import io.coffer.common.metadata.RetentionMode;
-import io.coffer.common.metadata.VersionChange;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.gateway.access.policy.ConditionKey;
 import io.coffer.gateway.access.policy.PolicyFacts;
 import io.coffer.gateway.error.RequestException;

@@ -1,10 +1,10 @@
 package io.coffer.gateway.auth;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.AccessControlList;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.ObjectVersion;
-import io.coffer.common.metadata.PublicAccessBlock;
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
+import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.access.policy.BucketPolicy;
 import io.coffer.gateway.error.RequestException;
 import org.jspecify.annotations.Nullable;

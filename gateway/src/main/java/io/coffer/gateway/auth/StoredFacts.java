@@ -2,15 +2,17 @@ package io.coffer.gateway.auth;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.UploadId;
-import io.coffer.common.metadata.AccessControlList;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.DocumentKind;
-import io.coffer.common.metadata.ObjectVersion;
-import io.coffer.common.metadata.PublicAccessBlock;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.access.policy.BucketPolicy;
 import io.coffer.gateway.client.BucketDocuments;
 import io.coffer.gateway.client.MetadataService;
@@ -69,9 +71,7 @@ public final class StoredFacts implements ResourceFacts {
         VersionSelector asked = VersionIds.of(versionId);
         try {
             ObjectVersion version = metadata.ask(
-                            bucket,
-                            key,
-                            partition -> new BucketQuery.GetObject(partition, key, asked, BucketQuery.Window.NONE))
+                            bucket, key, partition -> new ObjectQuery.GetObject(partition, key, asked, Window.NONE))
                     .version();
             return version.deleteMarker() ? null : version;
         } catch (RefusedException e) {
@@ -89,7 +89,7 @@ public final class StoredFacts implements ResourceFacts {
             return null;
         }
         try {
-            return metadata.ask(bucket, key, partition -> new BucketQuery.GetUpload(partition, key, id))
+            return metadata.ask(bucket, key, partition -> new UploadQuery.GetUpload(partition, key, id))
                     .upload()
                     .initiator();
         } catch (RefusedException e) {

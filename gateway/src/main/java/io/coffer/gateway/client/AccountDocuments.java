@@ -3,9 +3,9 @@ package io.coffer.gateway.client;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.gateway.error.RequestException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +26,13 @@ public final class AccountDocuments {
 
     /** What is set for the account; null when nothing is. */
     public @Nullable ByteBuffer find(AccountId account) throws RequestException {
-        Reply.DocumentReply stored = ask(account);
+        DocumentReply stored = ask(account);
         return stored == null || !stored.value().hasRemaining() ? null : stored.value();
     }
 
-    private Reply.@Nullable DocumentReply ask(AccountId account) throws RequestException {
+    private @Nullable DocumentReply ask(AccountId account) throws RequestException {
         try {
-            return metadata.ask(new SystemQuery.GetDocument(kind + account.value()));
+            return metadata.ask(new ClusterQuery.GetDocument(kind + account.value()));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
                 return null;
@@ -43,9 +43,9 @@ public final class AccountDocuments {
 
     /** @param value null to have none */
     public void set(AccountId account, @Nullable ByteBuffer value) throws RequestException {
-        Reply.DocumentReply now = ask(account);
+        DocumentReply now = ask(account);
         try {
-            metadata.tell(new SystemCommand.SetDocument(
+            metadata.tell(new ClusterCommand.SetDocument(
                     kind + account.value(),
                     now == null ? 0 : now.revision(),
                     value == null ? ByteBuffer.allocate(0) : value));

@@ -1,12 +1,12 @@
 package io.coffer.gateway.client;
 
 import io.coffer.common.id.BucketId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.DocumentKind;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketDocumentReply;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.error.RequestException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
@@ -64,9 +64,9 @@ public final class BucketDocuments {
     }
 
     private @Nullable Kept fetch(Name name, Parser<?> parser) throws RequestException {
-        Reply.BucketDocumentReply reply;
+        BucketDocumentReply reply;
         try {
-            reply = metadata.ask(new SystemQuery.GetBucketDocument(name.bucket, name.kind));
+            reply = metadata.ask(new BucketQuery.GetBucketDocument(name.bucket, name.kind));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
                 return null;

@@ -2,7 +2,7 @@ package io.coffer.gateway.client;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.gateway.error.RequestException;
 import java.time.InstantSource;
 import java.util.concurrent.locks.ReentrantLock;
@@ -86,7 +86,7 @@ public final class ClusterMapCache {
         begun = number;
         long now = clock.millis();
         try {
-            map = metadata.ask(new SystemQuery.GetClusterMap()).map();
+            map = metadata.ask(new ClusterQuery.GetClusterMap()).map();
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }

@@ -4,21 +4,24 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.concurrent.CoarseWait;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketQuery;
+import io.coffer.common.metadata.BucketGroupCommand;
+import io.coffer.common.metadata.BucketGroupQuery;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.KeyOrder;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionRef;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.SystemGroupCommand;
+import io.coffer.common.metadata.SystemGroupQuery;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.trace.Span;
 import io.coffer.common.trace.Tracing;
 import io.coffer.common.trace.Work;
@@ -105,7 +108,7 @@ public final class MetadataService {
     /** The bucket a client means. NoSuchBucket when there is none, or not yet. */
     public Bucket bucket(String name) throws RequestException {
         try {
-            Bucket bucket = ask(new SystemQuery.GetBucket(fold(name))).bucket();
+            Bucket bucket = ask(new BucketQuery.GetBucket(fold(name))).bucket();
             if (bucket.state() != Bucket.State.CREATING && bucket.name().equals(name)) {
                 return bucket;
             }
@@ -117,23 +120,24 @@ public final class MetadataService {
         throw new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", name);
     }
 
-    public <R extends Reply> R ask(SystemQuery<R> query) throws RefusedException, RequestException {
+    public <R extends Reply> R ask(SystemGroupQuery<R> query) throws RefusedException, RequestException {
         return ask(GroupId.SYSTEM, query);
     }
 
-    public <R extends Reply> R tell(SystemCommand<R> command) throws RefusedException, RequestException {
+    public <R extends Reply> R tell(SystemGroupCommand<R> command) throws RefusedException, RequestException {
         return tell(GroupId.SYSTEM, command);
     }
 
     /** Asks the group that holds the key. */
-    public <R extends Reply> R ask(Bucket bucket, String key, Function<PartitionRef, ? extends BucketQuery<R>> query)
+    public <R extends Reply> R ask(
+            Bucket bucket, String key, Function<PartitionRef, ? extends BucketGroupQuery<R>> query)
             throws RefusedException, RequestException {
         return routed(bucket, key, partition -> ask(partition.group(), query.apply(ref(bucket, partition))));
     }
 
     /** Commits a command in the group that holds the key. */
     public <R extends Reply> R tell(
-            Bucket bucket, String key, Function<PartitionRef, ? extends BucketCommand<R>> command)
+            Bucket bucket, String key, Function<PartitionRef, ? extends BucketGroupCommand<R>> command)
             throws RefusedException, RequestException {
         return routed(bucket, key, partition -> tell(partition.group(), command.apply(ref(bucket, partition))));
     }
@@ -158,7 +162,7 @@ public final class MetadataService {
     public boolean hasReached(int wanted) throws RequestException {
         if (version < wanted) {
             try {
-                version = ask(new SystemQuery.GetClusterId()).version();
+                version = ask(new ClusterQuery.GetClusterId()).version();
             } catch (RefusedException e) {
                 throw Refusals.toS3(e);
             }
@@ -173,8 +177,8 @@ public final class MetadataService {
             asked.put(
                     group,
                     group.isSystem()
-                            ? client.query(group, new SystemQuery.GetClusterId())
-                            : client.query(group, new BucketQuery.FindUnreferenced(List.of())));
+                            ? client.query(group, new ClusterQuery.GetClusterId())
+                            : client.query(group, new ReclaimQuery.FindUnreferenced(List.of())));
         }
         long end = System.nanoTime() + MOMENT.toNanos();
         Set<GroupId> silent = new HashSet<>();

@@ -1,6 +1,6 @@
 package io.coffer.gateway.header;
 
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.coffer.gateway.header;
 
-import io.coffer.common.metadata.Encryption;
+import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Header;

@@ -1,7 +1,7 @@
 package io.coffer.gateway.header;
 
-import io.coffer.common.metadata.RetentionMode;
-import io.coffer.common.metadata.VersionLock;
+import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;

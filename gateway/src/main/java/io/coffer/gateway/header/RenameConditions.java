@@ -1,6 +1,6 @@
 package io.coffer.gateway.header;
 
-import io.coffer.common.metadata.ObjectCondition;
+import io.coffer.common.metadata.object.ObjectCondition;
 import io.coffer.gateway.http.Headers;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

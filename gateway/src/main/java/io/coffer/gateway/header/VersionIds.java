@@ -1,9 +1,9 @@
 package io.coffer.gateway.header;
 
 import io.coffer.common.id.VersionId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.VersionSelector;
-import io.coffer.common.metadata.Versioning;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;

@@ -1,6 +1,6 @@
 package io.coffer.gateway.header;
 
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;

@@ -1,7 +1,7 @@
 package io.coffer.gateway.kms;
 
-import io.coffer.common.metadata.KeyUsers;
-import io.coffer.common.metadata.MasterKey;
+import io.coffer.common.metadata.encryption.KeyUsers;
+import io.coffer.common.metadata.encryption.MasterKey;
 
 /** Keys that nobody makes: the store does when it needs them first. They can be rotated, not disabled. */
 public enum BuiltInKey {

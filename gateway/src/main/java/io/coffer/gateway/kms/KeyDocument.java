@@ -1,8 +1,8 @@
 package io.coffer.gateway.kms;
 
-import io.coffer.common.metadata.KeyUsers;
-import io.coffer.common.metadata.MasterKey;
-import io.coffer.common.metadata.wire.EncryptionCodec;
+import io.coffer.common.metadata.encryption.KeyStoreCodec;
+import io.coffer.common.metadata.encryption.KeyUsers;
+import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.kms.SystemDocument.Found;
@@ -38,23 +38,23 @@ final class KeyDocument {
         this.keys = new SystemDocument<>(metadata, "key-store", List.of(), new SystemDocument.Codec<>() {
             @Override
             public List<MasterKey> decode(ByteBuffer document) {
-                return EncryptionCodec.decodeKeys(document);
+                return KeyStoreCodec.decodeKeys(document);
             }
 
             @Override
             public ByteBuffer encode(List<MasterKey> value) {
-                return EncryptionCodec.encode(value);
+                return KeyStoreCodec.encode(value);
             }
         });
         this.users = new SystemDocument<>(metadata, "key-users", Map.of(), new SystemDocument.Codec<>() {
             @Override
             public Map<UUID, KeyUsers> decode(ByteBuffer document) {
-                return EncryptionCodec.decodeUsers(document);
+                return KeyStoreCodec.decodeUsers(document);
             }
 
             @Override
             public ByteBuffer encode(Map<UUID, KeyUsers> value) {
-                return EncryptionCodec.encodeUsers(value);
+                return KeyStoreCodec.encodeUsers(value);
             }
         });
         this.clock = clock;

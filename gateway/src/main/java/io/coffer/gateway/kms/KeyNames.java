@@ -1,6 +1,6 @@
 package io.coffer.gateway.kms;
 
-import io.coffer.common.metadata.MasterKey;
+import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.coffer.gateway.kms;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.KeyUsers;
-import io.coffer.common.metadata.MasterKey;
+import io.coffer.common.metadata.encryption.KeyUsers;
+import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;

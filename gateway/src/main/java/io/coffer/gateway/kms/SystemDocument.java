@@ -2,9 +2,9 @@ package io.coffer.gateway.kms;
 
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.client.Refusals;
 import io.coffer.gateway.error.RequestException;
@@ -50,7 +50,7 @@ final class SystemDocument<T> {
     /** What it says now. */
     Found<T> find() throws RequestException {
         try {
-            Reply.DocumentReply reply = metadata.ask(new SystemQuery.GetDocument(name));
+            DocumentReply reply = metadata.ask(new ClusterQuery.GetDocument(name));
             Found<T> known = last;
             if (known.revision == reply.revision()) {
                 return known;
@@ -79,7 +79,7 @@ final class SystemDocument<T> {
                 throw new KeyStoreException(KeyStoreException.Reason.FULL, "the key store has no room for more");
             }
             try {
-                long revision = metadata.tell(new SystemCommand.SetDocument(name, found.revision, document))
+                long revision = metadata.tell(new ClusterCommand.SetDocument(name, found.revision, document))
                         .revision();
                 return new Found<>(revision, changed);
             } catch (RefusedException e) {

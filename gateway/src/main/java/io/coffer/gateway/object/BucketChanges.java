@@ -1,13 +1,13 @@
 package io.coffer.gateway.object;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketSetting;
-import io.coffer.common.metadata.DocumentKind;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionSettings;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.gateway.client.BucketCache;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.client.Refusals;
@@ -32,7 +32,7 @@ public final class BucketChanges {
     /** Changes a setting; when this returns, it is in force. InvalidBucketState. */
     public void set(Bucket bucket, BucketSetting setting) throws RequestException {
         try {
-            Bucket changed = metadata.tell(new SystemCommand.SetBucketSetting(bucket.id(), setting))
+            Bucket changed = metadata.tell(new BucketCommand.SetBucketSetting(bucket.id(), setting))
                     .bucket();
             buckets.learn(changed);
             settle(changed);
@@ -53,9 +53,9 @@ public final class BucketChanges {
         PartitionSettings told = bucket.settings().partition();
         try {
             for (Partition partition : bucket.partitions()) {
-                metadata.tell(partition.group(), new BucketCommand.ApplySettings(bucket.id(), partition.id(), told));
+                metadata.tell(partition.group(), new PartitionCommand.ApplySettings(bucket.id(), partition.id(), told));
             }
-            buckets.learn(metadata.tell(new SystemCommand.NoteSettingsApplied(bucket.id(), told.revision()))
+            buckets.learn(metadata.tell(new BucketCommand.NoteSettingsApplied(bucket.id(), told.revision()))
                     .bucket());
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
@@ -74,7 +74,7 @@ public final class BucketChanges {
 
     private void setDocument(Bucket bucket, DocumentKind kind, @Nullable ByteBuffer content) throws RequestException {
         try {
-            buckets.learn(metadata.tell(new SystemCommand.SetBucketDocument(bucket.id(), kind, content))
+            buckets.learn(metadata.tell(new BucketCommand.SetBucketDocument(bucket.id(), kind, content))
                     .bucket());
         } catch (RefusedException e) {
             throw Refusals.toS3(e);

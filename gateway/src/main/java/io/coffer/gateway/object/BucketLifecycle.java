@@ -1,13 +1,13 @@
 package io.coffer.gateway.object;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketSettings;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionSettings;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.client.Refusals;
 import io.coffer.gateway.error.RequestException;
@@ -32,17 +32,17 @@ public final class BucketLifecycle {
      */
     public Bucket create(String name, AccountId owner, String region, BucketSettings settings) throws RequestException {
         try {
-            Bucket bucket = metadata.tell(new SystemCommand.CreateBucket(
+            Bucket bucket = metadata.tell(new BucketCommand.CreateBucket(
                             name, MetadataService.fold(name), owner, region, "", settings))
                     .bucket();
             PartitionSettings told = bucket.settings().partition();
             for (Partition partition : bucket.partitions()) {
-                metadata.tell(partition.group(), new BucketCommand.OpenPartition(bucket.id(), partition, told));
+                metadata.tell(partition.group(), new PartitionCommand.OpenPartition(bucket.id(), partition, told));
             }
             if (bucket.settings().isPending()) {
-                metadata.tell(new SystemCommand.NoteSettingsApplied(bucket.id(), told.revision()));
+                metadata.tell(new BucketCommand.NoteSettingsApplied(bucket.id(), told.revision()));
             }
-            metadata.tell(new SystemCommand.ActivateBucket(bucket.id()));
+            metadata.tell(new BucketCommand.ActivateBucket(bucket.id()));
             return bucket;
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
@@ -53,20 +53,20 @@ public final class BucketLifecycle {
     public void delete(Bucket bucket) throws RequestException {
         List<Partition> closed = new ArrayList<>();
         try {
-            metadata.tell(new SystemCommand.BeginBucketDeletion(bucket.id()));
+            metadata.tell(new BucketCommand.BeginBucketDeletion(bucket.id()));
             try {
                 for (Partition partition : bucket.partitions()) {
-                    metadata.tell(partition.group(), new BucketCommand.ClosePartition(bucket.id(), partition.id()));
+                    metadata.tell(partition.group(), new PartitionCommand.ClosePartition(bucket.id(), partition.id()));
                     closed.add(partition);
                 }
             } catch (RefusedException e) {
                 for (Partition partition : closed) {
-                    metadata.tell(partition.group(), new BucketCommand.ReopenPartition(bucket.id(), partition.id()));
+                    metadata.tell(partition.group(), new PartitionCommand.ReopenPartition(bucket.id(), partition.id()));
                 }
-                metadata.tell(new SystemCommand.CancelBucketDeletion(bucket.id()));
+                metadata.tell(new BucketCommand.CancelBucketDeletion(bucket.id()));
                 throw e;
             }
-            metadata.tell(new SystemCommand.FinishBucketDeletion(bucket.id()));
+            metadata.tell(new BucketCommand.FinishBucketDeletion(bucket.id()));
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }
@@ -75,7 +75,7 @@ public final class BucketLifecycle {
     /** Has all that is in a bucket deleted, and the bucket, but for what is locked. From now on nobody sees what is in it. */
     public void purge(Bucket bucket) throws RequestException {
         try {
-            metadata.tell(new SystemCommand.BeginPurge(bucket.id()));
+            metadata.tell(new BucketCommand.BeginPurge(bucket.id()));
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }

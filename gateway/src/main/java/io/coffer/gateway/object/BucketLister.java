@@ -2,18 +2,22 @@ package io.coffer.gateway.object;
 
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.UploadId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketQuery;
 import io.coffer.common.metadata.KeyOrder;
-import io.coffer.common.metadata.ObjectVersion;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionRef;
+import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.Reply.Entry;
-import io.coffer.common.metadata.Upload;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.ObjectsPage;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.VersionsPage;
+import io.coffer.common.metadata.upload.Upload;
+import io.coffer.common.metadata.upload.UploadQuery;
+import io.coffer.common.metadata.upload.UploadsPage;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.client.Refusals;
 import io.coffer.gateway.error.RequestException;
@@ -31,19 +35,19 @@ public final class BucketLister {
         this.metadata = metadata;
     }
 
-    /** A page of current objects; parameters as in {@link BucketQuery.ListObjects}. */
+    /** A page of current objects; parameters as in {@link ObjectQuery.ListObjects}. */
     public Page<ObjectVersion> objects(Bucket bucket, String prefix, String delimiter, String after, int limit)
             throws RequestException {
         return pages(bucket, prefix, after, limit, ObjectVersion::key, asked -> {
-            Reply.ObjectsPage page = metadata.ask(
+            ObjectsPage page = metadata.ask(
                     asked.group(),
-                    new BucketQuery.ListObjects(
+                    new ObjectQuery.ListObjects(
                             asked.partition(), prefix, delimiter, asked.after(), asked.limit(), asked.resume()));
             return new Part<>(page.entries(), page.truncated(), page.resume());
         });
     }
 
-    /** A page of versions and delete markers; parameters as in {@link BucketQuery.ListVersions}. */
+    /** A page of versions and delete markers; parameters as in {@link ObjectQuery.ListVersions}. */
     public Page<ObjectVersion> versions(
             Bucket bucket,
             String prefix,
@@ -53,9 +57,9 @@ public final class BucketLister {
             int limit)
             throws RequestException {
         return pages(bucket, prefix, after, limit, ObjectVersion::key, asked -> {
-            Reply.VersionsPage page = metadata.ask(
+            VersionsPage page = metadata.ask(
                     asked.group(),
-                    new BucketQuery.ListVersions(
+                    new ObjectQuery.ListVersions(
                             asked.partition(),
                             prefix,
                             delimiter,
@@ -68,14 +72,14 @@ public final class BucketLister {
         });
     }
 
-    /** A page of uploads in progress; parameters as in {@link BucketQuery.ListUploads}. */
+    /** A page of uploads in progress; parameters as in {@link UploadQuery.ListUploads}. */
     public Page<Upload> uploads(
             Bucket bucket, String prefix, String delimiter, String after, @Nullable UploadId afterUpload, int limit)
             throws RequestException {
         return pages(bucket, prefix, after, limit, Upload::key, asked -> {
-            Reply.UploadsPage page = metadata.ask(
+            UploadsPage page = metadata.ask(
                     asked.group(),
-                    new BucketQuery.ListUploads(
+                    new UploadQuery.ListUploads(
                             asked.partition(),
                             prefix,
                             delimiter,
@@ -122,7 +126,7 @@ public final class BucketLister {
                 // One of no entries is never truncated; it is asked for all the same, because only a partition knows
                 // that its bucket is no more.
                 Partition any = bucket.partitions().getFirst();
-                ask.part(question(any, after, true, 0, BucketQuery.BEGIN));
+                ask.part(question(any, after, true, 0, Query.BEGIN));
                 return new Page<>(List.of(), false);
             }
             List<Entry<T>> entries = new ArrayList<>();
@@ -152,7 +156,7 @@ public final class BucketLister {
         private Page<T> page(Partition partition, String from, boolean first, int limit)
                 throws RefusedException, RequestException {
             List<Entry<T>> entries = new ArrayList<>();
-            ByteBuffer resume = BucketQuery.BEGIN;
+            ByteBuffer resume = Query.BEGIN;
             while (true) {
                 int room = limit - entries.size();
                 // One entry more tells whether the page is truncated.

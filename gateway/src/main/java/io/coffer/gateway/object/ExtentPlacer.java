@@ -7,7 +7,7 @@ import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.SystemCommand.MissedWrite;
+import io.coffer.common.metadata.cluster.MissedWrite;
 import io.coffer.gateway.client.DegradedWrites;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.placement.VolumePlacement;

@@ -9,7 +9,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.BuffersExhaustedException;
 import io.coffer.common.io.PooledBuffer;
-import io.coffer.common.metadata.ExtentSlice;
+import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.gateway.client.Hedging;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;

@@ -1,15 +1,16 @@
 package io.coffer.gateway.object;
 
 import io.coffer.common.checksum.Checksummer;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.Payload;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.StoredChecksum;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -95,7 +96,7 @@ public final class ObjectCopier {
                 length);
     }
 
-    private void read(Source source, Reply.ObjectReply found, CopyEncryption encryption, BodyDigests digests)
+    private void read(Source source, ObjectReply found, CopyEncryption encryption, BodyDigests digests)
             throws RefusedException, RequestException, IOException {
         try (ObjectReader.SourceBody body =
                 reader.source(source.bucket(), source.name().key(), found, encryption.keys())) {
@@ -109,7 +110,7 @@ public final class ObjectCopier {
 
     private StoredBody copy(
             Source source,
-            Reply.ObjectReply found,
+            ObjectReply found,
             Bucket target,
             String key,
             CopyEncryption encryption,
@@ -142,7 +143,7 @@ public final class ObjectCopier {
         private final @Nullable StoredChecksum expected;
         private final @Nullable Checksummer checksummer;
 
-        Check(Source source, Reply.ObjectReply found) {
+        Check(Source source, ObjectReply found) {
             StoredChecksum there = source.version().checksum();
             boolean fits = there != null
                     && there.type() == StoredChecksum.Type.FULL_OBJECT
@@ -178,23 +179,23 @@ public final class ObjectCopier {
     }
 
     /** Where the bytes are, as long as the source is what it was. */
-    private Reply.ObjectReply find(Source source, long offset, long length) throws RefusedException, RequestException {
-        Reply.ObjectReply found = ask(source, new BucketQuery.Window.Range(offset, length));
+    private ObjectReply find(Source source, long offset, long length) throws RefusedException, RequestException {
+        ObjectReply found = ask(source, new Window.Range(offset, length));
         if (found.length() != length) {
             throw new RefusedException(Refusal.SOURCE_CHANGED);
         }
         return found;
     }
 
-    private Reply.ObjectReply ask(Source source, BucketQuery.Window window) throws RefusedException, RequestException {
+    private ObjectReply ask(Source source, Window window) throws RefusedException, RequestException {
         VersionSelector version = source.version().nullVersion()
                 ? VersionSelector.NULL
                 : new VersionSelector.Exact(source.version().version());
         String key = source.name().key();
-        Reply.ObjectReply found;
+        ObjectReply found;
         try {
             found = metadata.ask(
-                    source.bucket(), key, partition -> new BucketQuery.GetObject(partition, key, version, window));
+                    source.bucket(), key, partition -> new ObjectQuery.GetObject(partition, key, version, window));
         } catch (RefusedException e) {
             throw new RefusedException(Refusal.SOURCE_CHANGED);
         }
@@ -205,9 +206,9 @@ public final class ObjectCopier {
     }
 
     /** Why bytes can't be read: a version that was deleted long enough ago has none any more. */
-    private IOException lost(Source source, Reply.ObjectReply found, IOException failure)
+    private IOException lost(Source source, ObjectReply found, IOException failure)
             throws RefusedException, RequestException {
-        ask(source, BucketQuery.Window.NONE);
+        ask(source, Window.NONE);
         return new IOException(
                 "can't copy " + found.length() + " bytes of " + source.bucket().name() + "/"
                         + source.name().key(),

@@ -4,12 +4,12 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.DataRun;
-import io.coffer.common.metadata.ExtentSlice;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -62,7 +62,7 @@ public final class ObjectReader {
      * @param keys of encrypted bytes; null where nothing is encrypted
      * @throws RequestException SlowDown when no buffer is free, InternalError when the bytes can't be read anywhere
      */
-    public S3Response.Body body(Bucket bucket, String key, Reply.ObjectReply found, @Nullable DataKeys keys)
+    public S3Response.Body body(Bucket bucket, String key, ObjectReply found, @Nullable DataKeys keys)
             throws RequestException {
         if (buffers.isCrowded()) {
             throw new RequestException(RequestError.SLOW_DOWN);
@@ -82,7 +82,7 @@ public final class ObjectReader {
     }
 
     /** The bytes that {@code found} covers, to be stored again or looked at; close it. */
-    SourceBody source(Bucket bucket, String key, Reply.ObjectReply found, @Nullable DataKeys keys) {
+    SourceBody source(Bucket bucket, String key, ObjectReply found, @Nullable DataKeys keys) {
         return new SourceBody(new Runs(bucket, key, found, keys, false), found.length());
     }
 
@@ -205,7 +205,7 @@ public final class ObjectReader {
     private final class Runs {
         private final Bucket bucket;
         private final String key;
-        private final Reply.ObjectReply found;
+        private final ObjectReply found;
         private final @Nullable SealedReads sealed;
 
         /** Whether the pieces go to a client, which may keep them for long. */
@@ -216,7 +216,7 @@ public final class ObjectReader {
         private long inRun;
         private long done;
 
-        Runs(Bucket bucket, String key, Reply.ObjectReply found, @Nullable DataKeys keys, boolean lent) {
+        Runs(Bucket bucket, String key, ObjectReply found, @Nullable DataKeys keys, boolean lent) {
             this.lent = lent;
             this.bucket = bucket;
             this.key = key;
@@ -294,7 +294,7 @@ public final class ObjectReader {
                 runs = metadata.ask(
                                 bucket,
                                 key,
-                                partition -> new BucketQuery.ReadRuns(
+                                partition -> new ObjectQuery.ReadRuns(
                                         partition,
                                         key,
                                         found.version().version(),

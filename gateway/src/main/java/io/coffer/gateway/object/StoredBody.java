@@ -1,8 +1,8 @@
 package io.coffer.gateway.object;
 
-import io.coffer.common.metadata.Payload;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.object.Payload;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.payload.BodySealer;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.checksum.Checksummer;
 import io.coffer.common.checksum.Md5;
 import io.coffer.common.checksum.Md5Stream;
-import io.coffer.common.metadata.StoredChecksum;
+import io.coffer.common.metadata.object.StoredChecksum;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.EnumMap;

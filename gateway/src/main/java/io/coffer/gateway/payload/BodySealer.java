@@ -1,8 +1,8 @@
 package io.coffer.gateway.payload;
 
-import io.coffer.common.metadata.ExtentSlice;
-import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.Seal;
+import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.Payload;
 import io.coffer.gateway.error.RequestException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;

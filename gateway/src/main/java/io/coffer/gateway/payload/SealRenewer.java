@@ -1,6 +1,6 @@
 package io.coffer.gateway.payload;
 
-import io.coffer.common.metadata.Seal;
+import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.gateway.error.RequestException;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;

@@ -1,7 +1,7 @@
 package io.coffer.gateway.request;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.VersionChange;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.VersionChange;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

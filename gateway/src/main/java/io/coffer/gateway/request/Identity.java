@@ -1,7 +1,7 @@
 package io.coffer.gateway.request;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Account;
+import io.coffer.common.metadata.account.Account;
 
 /** Who sent a request. */
 public sealed interface Identity {

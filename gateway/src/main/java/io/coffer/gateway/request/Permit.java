@@ -1,8 +1,8 @@
 package io.coffer.gateway.request;
 
 import io.coffer.common.id.VersionId;
-import io.coffer.common.metadata.ObjectVersion;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.coffer.gateway.request;
 
-import io.coffer.common.metadata.Bucket;
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.Keys;

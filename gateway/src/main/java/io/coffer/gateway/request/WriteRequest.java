@@ -1,8 +1,8 @@
 package io.coffer.gateway.request;
 
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.VersionLock;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.access.acl.AclRequest;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.ContentHeaders;

@@ -1,19 +1,20 @@
 package io.coffer.gateway.rewrap;
 
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.BucketCommand.RenewSeals;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.BucketQuery.FindSeals;
-import io.coffer.common.metadata.Encryption;
-import io.coffer.common.metadata.GroupRewrap;
-import io.coffer.common.metadata.MasterKey;
+import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.Seal;
-import io.coffer.common.metadata.SealRenewal;
-import io.coffer.common.metadata.SealTable;
-import io.coffer.common.metadata.SealedContent;
-import io.coffer.common.metadata.SealedRow;
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.encryption.FindSeals;
+import io.coffer.common.metadata.encryption.GroupRewrap;
+import io.coffer.common.metadata.encryption.MasterKey;
+import io.coffer.common.metadata.encryption.RenewSeals;
+import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.metadata.encryption.SealRenewal;
+import io.coffer.common.metadata.encryption.SealTable;
+import io.coffer.common.metadata.encryption.SealedContent;
+import io.coffer.common.metadata.encryption.SealedRow;
+import io.coffer.common.metadata.encryption.SealsPage;
+import io.coffer.common.metadata.encryption.SealsReply;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.kms.KeyStore;
@@ -79,7 +80,7 @@ final class GroupPass {
         if (at.pass() == 0) {
             return at.nextPass(tell(List.of()).moved());
         }
-        Reply.SealsPage page = ask(at.table(), NOTHING, at.after(), rows);
+        SealsPage page = ask(at.table(), NOTHING, at.after(), rows);
         renew(at.table(), page.rows(), null);
         long searched = 0;
         if (at.left() > 0) {
@@ -96,15 +97,15 @@ final class GroupPass {
         return now.found() == 0 && page.moved() == at.moved() ? now.cleaned() : now.nextPass(page.moved());
     }
 
-    private Reply.SealsPage ask(SealTable table, ByteBuffer prefix, ByteBuffer after, int rows)
+    private SealsPage ask(SealTable table, ByteBuffer prefix, ByteBuffer after, int rows)
             throws RequestException, RefusedException {
-        Reply.SealsPage page = metadata.ask(group, new FindSeals(key.id(), below, table, prefix, after, rows));
+        SealsPage page = metadata.ask(group, new FindSeals(key.id(), below, table, prefix, after, rows));
         scanned += page.scanned();
         return page;
     }
 
-    private Reply.SealsReply tell(List<SealRenewal> renewals) throws RequestException, RefusedException {
-        Reply.SealsReply reply = metadata.tell(group, new RenewSeals(key.id(), below, renewals));
+    private SealsReply tell(List<SealRenewal> renewals) throws RequestException, RefusedException {
+        SealsReply reply = metadata.tell(group, new RenewSeals(key.id(), below, renewals));
         renewed += reply.replaced();
         return reply;
     }
@@ -132,7 +133,7 @@ final class GroupPass {
         long leftBefore = left;
         ByteBuffer after = NOTHING;
         do {
-            Reply.SealsPage page = ask(content.table(), content.prefix(), after, BucketQuery.MAX_PAGE);
+            SealsPage page = ask(content.table(), content.prefix(), after, Query.MAX_PAGE);
             renew(content.table(), page.rows(), encryption);
             renew(page.contents(), encryption);
             after = page.last();

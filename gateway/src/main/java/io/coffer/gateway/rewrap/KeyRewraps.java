@@ -1,8 +1,8 @@
 package io.coffer.gateway.rewrap;
 
 import io.coffer.common.id.NodeId;
-import io.coffer.common.metadata.KeyRewrap;
-import io.coffer.common.metadata.MasterKey;
+import io.coffer.common.metadata.encryption.KeyRewrap;
+import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.client.ClusterMapCache;
 import io.coffer.gateway.client.MetadataService;

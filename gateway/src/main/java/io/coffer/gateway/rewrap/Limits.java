@@ -31,7 +31,7 @@ final class Limits {
     /** Passes that replace nothing until somebody must look: above what removed versions wait for their readers, which is 15 minutes. */
     static final int MAX_FRUITLESS = 20;
 
-    /** Pages per second at most, each of at most {@link io.coffer.common.metadata.BucketQuery#MAX_PAGE} rows. */
+    /** Pages per second at most, each of at most {@link io.coffer.common.metadata.Query#MAX_PAGE} rows. */
     static final int PAGES_PER_SECOND = 20;
 
     private Limits() {}

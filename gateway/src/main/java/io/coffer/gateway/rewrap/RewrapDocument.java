@@ -1,12 +1,12 @@
 package io.coffer.gateway.rewrap;
 
-import io.coffer.common.metadata.KeyRewrap;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
-import io.coffer.common.metadata.wire.RewrapCodec;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.encryption.KeyRewrap;
+import io.coffer.common.metadata.encryption.RewrapCodec;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.client.Refusals;
 import io.coffer.gateway.error.RequestException;
@@ -40,7 +40,7 @@ final class RewrapDocument {
 
     private Found find() throws RequestException {
         try {
-            Reply.DocumentReply reply = metadata.ask(new SystemQuery.GetDocument(NAME));
+            DocumentReply reply = metadata.ask(new ClusterQuery.GetDocument(NAME));
             return new Found(reply.revision(), RewrapCodec.decode(reply.value()));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
@@ -58,7 +58,7 @@ final class RewrapDocument {
                 return;
             }
             try {
-                metadata.tell(new SystemCommand.SetDocument(NAME, found.revision, RewrapCodec.encode(changed)));
+                metadata.tell(new ClusterCommand.SetDocument(NAME, found.revision, RewrapCodec.encode(changed)));
                 return;
             } catch (RefusedException e) {
                 if (e.refusal() != Refusal.STALE_EPOCH || attempt == Limits.MAX_ATTEMPTS) {

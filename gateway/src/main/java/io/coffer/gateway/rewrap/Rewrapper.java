@@ -1,11 +1,11 @@
 package io.coffer.gateway.rewrap;
 
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.GroupRewrap;
-import io.coffer.common.metadata.KeyRewrap;
-import io.coffer.common.metadata.MasterKey;
+import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.encryption.GroupRewrap;
+import io.coffer.common.metadata.encryption.KeyRewrap;
+import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -239,7 +239,7 @@ public final class Rewrapper implements AutoCloseable {
         private void step(MasterKey key, GroupRewrap at)
                 throws RequestException, RefusedException, KeyStoreException, LostException, InterruptedException {
             long start = ticker.nanos();
-            int rows = Math.clamp(parts.rowsPerSecond() / Limits.PAGES_PER_SECOND, 1, BucketQuery.MAX_PAGE);
+            int rows = Math.clamp(parts.rowsPerSecond() / Limits.PAGES_PER_SECOND, 1, Query.MAX_PAGE);
             GroupPass pass = new GroupPass(parts, key, rewrap.below(), at.group());
             GroupRewrap now;
             try {

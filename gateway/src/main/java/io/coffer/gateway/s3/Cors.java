@@ -1,7 +1,7 @@
 package io.coffer.gateway.s3;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.DocumentKind;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.client.BucketCache;
 import io.coffer.gateway.client.BucketDocuments;
 import io.coffer.gateway.error.RequestError;

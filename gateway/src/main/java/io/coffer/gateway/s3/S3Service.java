@@ -1,6 +1,6 @@
 package io.coffer.gateway.s3;
 
-import io.coffer.common.metadata.Bucket;
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.trace.Span;
 import io.coffer.common.trace.TraceParent;
 import io.coffer.common.trace.Tracing;

@@ -1,9 +1,9 @@
 package io.coffer.gateway.xml;
 
-import io.coffer.common.metadata.AccessControlList;
-import io.coffer.common.metadata.AccessControlList.Grant;
-import io.coffer.common.metadata.AccessControlList.Grantee;
-import io.coffer.common.metadata.AccessControlList.Permission;
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.AccessControlList.Grant;
+import io.coffer.common.metadata.bucket.AccessControlList.Grantee;
+import io.coffer.common.metadata.bucket.AccessControlList.Permission;
 import io.coffer.gateway.access.acl.AclRequest;
 import io.coffer.gateway.access.acl.AclResolver;
 import io.coffer.gateway.access.acl.GranteeName;

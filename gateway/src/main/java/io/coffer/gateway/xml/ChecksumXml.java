@@ -1,7 +1,7 @@
 package io.coffer.gateway.xml;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.metadata.StoredChecksum;
+import io.coffer.common.metadata.object.StoredChecksum;
 import org.jspecify.annotations.Nullable;
 
 /** How documents write checksums. */

@@ -1,6 +1,6 @@
 package io.coffer.gateway.xml;
 
-import io.coffer.common.metadata.StoredChecksum;
+import io.coffer.common.metadata.object.StoredChecksum;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.coffer.gateway.xml;
 
-import io.coffer.common.metadata.BucketEncryption;
-import io.coffer.common.metadata.BucketEncryption.Blocked;
-import io.coffer.common.metadata.Encryption.Method;
+import io.coffer.common.metadata.encryption.BucketEncryption;
+import io.coffer.common.metadata.encryption.BucketEncryption.Blocked;
+import io.coffer.common.metadata.encryption.Encryption.Method;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import java.nio.ByteBuffer;

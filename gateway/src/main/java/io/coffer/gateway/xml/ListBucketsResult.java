@@ -1,6 +1,6 @@
 package io.coffer.gateway.xml;
 
-import io.coffer.common.metadata.Bucket;
+import io.coffer.common.metadata.bucket.Bucket;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

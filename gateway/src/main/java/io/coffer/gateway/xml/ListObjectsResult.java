@@ -1,8 +1,8 @@
 package io.coffer.gateway.xml;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.Reply.Entry;
+import io.coffer.common.metadata.object.ObjectVersion;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Function;

@@ -1,8 +1,8 @@
 package io.coffer.gateway.xml;
 
-import io.coffer.common.metadata.Account;
-import io.coffer.common.metadata.ObjectPart;
-import io.coffer.common.metadata.Upload;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.upload.ObjectPart;
+import io.coffer.common.metadata.upload.Upload;
 import java.nio.ByteBuffer;
 import java.util.List;
 

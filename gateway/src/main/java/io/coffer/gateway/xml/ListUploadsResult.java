@@ -1,9 +1,9 @@
 package io.coffer.gateway.xml;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Account;
 import io.coffer.common.metadata.Reply.Entry;
-import io.coffer.common.metadata.Upload;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.upload.Upload;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Function;

@@ -1,9 +1,9 @@
 package io.coffer.gateway.xml;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.Reply.Entry;
-import io.coffer.common.metadata.StoredChecksum;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.StoredChecksum;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.coffer.gateway.xml;
 
-import io.coffer.common.metadata.ObjectPart;
-import io.coffer.common.metadata.StoredChecksum;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.upload.ObjectPart;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.coffer.gateway.xml;
 
-import io.coffer.common.metadata.ObjectLock;
-import io.coffer.common.metadata.ObjectLock.DefaultRetention;
-import io.coffer.common.metadata.RetentionMode;
+import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.bucket.ObjectLock.DefaultRetention;
+import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.text.SavedText;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;

@@ -1,6 +1,6 @@
 package io.coffer.gateway.xml;
 
-import io.coffer.common.metadata.ObjectOwnership;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
 import io.coffer.gateway.error.RequestException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.coffer.gateway.xml;
 
-import io.coffer.common.metadata.PublicAccessBlock;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.gateway.error.RequestException;
 import java.nio.ByteBuffer;
 import java.util.Set;

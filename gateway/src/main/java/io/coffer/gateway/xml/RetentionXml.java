@@ -1,7 +1,7 @@
 package io.coffer.gateway.xml;
 
-import io.coffer.common.metadata.RetentionMode;
-import io.coffer.common.metadata.VersionChange;
+import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.LockHeaders;
 import java.nio.ByteBuffer;

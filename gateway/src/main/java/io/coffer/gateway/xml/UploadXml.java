@@ -1,7 +1,7 @@
 package io.coffer.gateway.xml;
 
-import io.coffer.common.metadata.Account;
-import io.coffer.common.metadata.Upload;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.upload.Upload;
 
 /** What documents say about an upload in progress. */
 final class UploadXml {

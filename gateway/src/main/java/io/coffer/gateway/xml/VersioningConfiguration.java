@@ -1,6 +1,6 @@
 package io.coffer.gateway.xml;
 
-import io.coffer.common.metadata.Versioning;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import java.nio.ByteBuffer;

@@ -14,8 +14,8 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.HeldOrphans;
-import io.coffer.common.metadata.SystemCommand;
+import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.gateway.s3.FakeExchange;
 import io.coffer.metaserver.memory.Interceptor;
 import java.util.ArrayList;
@@ -114,7 +114,7 @@ final class AdminClusterTest extends AdminFixture {
                 .isEqualTo(204);
         assertThat(group.map().disks().get(missing).path()).isEmpty();
 
-        group.tell(new SystemCommand.SetNodeState(node(1), Node.State.DOWN));
+        group.tell(new NodeCommand.SetNodeState(node(1), Node.State.DOWN));
         assertThat(run("POST", "/v1/disks/" + full + "/replace", "").status())
                 .as("its node doesn't run without it")
                 .isEqualTo(204);
@@ -231,7 +231,7 @@ final class AdminClusterTest extends AdminFixture {
     }
 
     private void behind(NodeId... nodes) {
-        group.map().groups().keySet().forEach(id -> group.tell(new SystemCommand.SetGroupBehind(id, List.of(nodes))));
+        group.map().groups().keySet().forEach(id -> group.tell(new NodeCommand.SetGroupBehind(id, List.of(nodes))));
     }
 
     @Test

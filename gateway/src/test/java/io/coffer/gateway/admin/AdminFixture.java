@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Account;
+import io.coffer.common.metadata.account.Account;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.auth.AuthSettings;
 import io.coffer.gateway.auth.Authenticator;

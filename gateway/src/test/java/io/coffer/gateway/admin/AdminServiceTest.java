@@ -8,17 +8,19 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
-import io.coffer.common.metadata.AccessKey;
-import io.coffer.common.metadata.Account;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.JoinToken;
-import io.coffer.common.metadata.Partition;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
-import io.coffer.common.metadata.Versioning;
+import io.coffer.common.metadata.account.AccessKey;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.JoinToken;
+import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.TestAuthority;
 import io.coffer.gateway.auth.Secret;
@@ -41,7 +43,7 @@ import tools.jackson.databind.JsonNode;
 
 final class AdminServiceTest extends AdminFixture {
     private AccessKey storedKey(String name) {
-        return group.ask(new SystemQuery.GetAccessKey(name)).key();
+        return group.ask(new AccountQuery.GetAccessKey(name)).key();
     }
 
     private void refuseCommands(RefusedException refusal) {
@@ -238,11 +240,11 @@ final class AdminServiceTest extends AdminFixture {
         group.given().object(bucket, "key", 1);
         refused(run("DELETE", "/v1/buckets/b", ""), 409, "BucketNotEmpty");
         refused(run("DELETE", "/v1/buckets/b?force=yes", ""), 400, "InvalidArgument");
-        assertThat(group.ask(new SystemQuery.ListPurges()).purges()).isEmpty();
+        assertThat(group.ask(new BucketQuery.ListPurges()).purges()).isEmpty();
         JsonNode purge = ok("DELETE", "/v1/buckets/b?force=true", "");
         assertThat(purge.get("state").asString()).isEqualTo("RUNNING");
         Partition only = bucket.partitions().getFirst();
-        group.tell(only.group(), new BucketCommand.PurgePartition(bucket.id(), only.id(), ByteBuffer.allocate(0), 10));
+        group.tell(only.group(), new ObjectCommand.PurgePartition(bucket.id(), only.id(), ByteBuffer.allocate(0), 10));
         done(run("DELETE", "/v1/buckets/b", ""));
         refused(run("DELETE", "/v1/buckets/b", ""), 404, "NoSuchBucket");
     }
@@ -276,7 +278,7 @@ final class AdminServiceTest extends AdminFixture {
         assertThat(made.get("role").asString()).isEqualTo("dataserver");
         assertThat(Instant.parse(made.get("expires").asString()))
                 .isEqualTo(clock.instant().plus(Duration.ofHours(2)));
-        JoinToken kept = group.ask(new SystemQuery.ListTokens()).tokens().getFirst();
+        JoinToken kept = group.ask(new ClusterQuery.ListTokens()).tokens().getFirst();
         assertThat(kept.id()).isEqualTo(id);
         assertThat(kept.role()).isEqualTo(Node.Role.DATASERVER);
         assertThat(kept.secretHash()).isEqualTo(ByteBuffer.wrap(invitation.secretHash()));
@@ -305,7 +307,7 @@ final class AdminServiceTest extends AdminFixture {
     void aTokenNeedsARoleAndALife(String body) {
         authority = Optional.of(new TestAuthority().authority().certificate());
         refused(run("POST", "/v1/tokens", body), 400, "InvalidArgument");
-        assertThat(group.ask(new SystemQuery.ListTokens()).tokens()).isEmpty();
+        assertThat(group.ask(new ClusterQuery.ListTokens()).tokens()).isEmpty();
     }
 
     @Test
@@ -333,16 +335,18 @@ final class AdminServiceTest extends AdminFixture {
         done(run("PUT", path, "{\"ownership\":\"ObjectWriter\"}"));
         assertThat(ok("GET", path, "").get("ownership").asString()).isEqualTo("ObjectWriter");
         // What is kept, which later versions must read.
-        assertThat(group.calls(SystemCommand.SetDocument.class)).singleElement().satisfies(stored -> {
-            assertThat(stored.name()).matches("account-object-ownership/[0-9]{12}");
-            assertThat(StandardCharsets.UTF_8
-                            .decode(group.document(stored.name())
-                                    .orElseThrow()
-                                    .value()
-                                    .duplicate())
-                            .toString())
-                    .isEqualTo("ObjectWriter");
-        });
+        assertThat(group.calls(ClusterCommand.SetDocument.class))
+                .singleElement()
+                .satisfies(stored -> {
+                    assertThat(stored.name()).matches("account-object-ownership/[0-9]{12}");
+                    assertThat(StandardCharsets.UTF_8
+                                    .decode(group.document(stored.name())
+                                            .orElseThrow()
+                                            .value()
+                                            .duplicate())
+                                    .toString())
+                            .isEqualTo("ObjectWriter");
+                });
         refused(run("PUT", path, "{\"ownership\":\"Mine\"}"), 400, "InvalidArgument");
         refused(run("PUT", path, "{}"), 400, "InvalidArgument");
         refused(run("GET", "/v1/accounts/nobody/ownership", ""), 404, "NoSuchAccount");

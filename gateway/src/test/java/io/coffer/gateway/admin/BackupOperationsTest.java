@@ -2,7 +2,7 @@ package io.coffer.gateway.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.metadata.BackupNotes;
+import io.coffer.common.metadata.cluster.BackupNotes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.coffer.gateway.auth;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Account;
+import io.coffer.common.metadata.account.Account;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.http.Peer;

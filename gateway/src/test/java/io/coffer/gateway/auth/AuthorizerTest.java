@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
-import io.coffer.common.metadata.Account;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.PublicAccessBlock;
-import io.coffer.common.metadata.Versioning;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.gateway.access.acl.AclMode;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;

@@ -3,7 +3,7 @@ package io.coffer.gateway.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.metadata.SystemCommand;
+import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -40,7 +40,7 @@ final class ClusterCredentialsTest {
     @BeforeEach
     void createKey() {
         group.given().account(AuthFixture.ACCOUNT);
-        group.tell(new SystemCommand.CreateAccessKey(
+        group.tell(new AccountCommand.CreateAccessKey(
                 "A", AuthFixture.ACCOUNT.id(), sealer.seal("A", Secret.of("sesame")), ""));
     }
 
@@ -64,7 +64,7 @@ final class ClusterCredentialsTest {
     @Test
     void aDisabledKeyIsNoticedInLessThanTwoSeconds() throws Exception {
         assertThat(credentials.find("A").orElseThrow().enabled()).isTrue();
-        group.tell(new SystemCommand.SetAccessKeyEnabled("A", false));
+        group.tell(new AccountCommand.SetAccessKeyEnabled("A", false));
         now += ClusterCredentials.MAX_AGE_MILLIS;
         assertThat(credentials.find("A").orElseThrow().enabled()).isFalse();
         assertThat(ClusterCredentials.MAX_AGE_MILLIS).isLessThan(2000);
@@ -73,7 +73,7 @@ final class ClusterCredentialsTest {
     @Test
     void aClockThatWasSetBackDoesntKeepAKeyAlive() throws Exception {
         credentials.find("A");
-        group.tell(new SystemCommand.SetAccessKeyEnabled("A", false));
+        group.tell(new AccountCommand.SetAccessKeyEnabled("A", false));
         now -= 3_600_000;
         assertThat(credentials.find("A").orElseThrow().enabled()).isFalse();
     }

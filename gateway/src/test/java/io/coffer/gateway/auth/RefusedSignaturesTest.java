@@ -8,7 +8,7 @@ import static io.coffer.gateway.auth.AuthFixture.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.coffer.common.metadata.Account;
+import io.coffer.common.metadata.account.Account;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Header;

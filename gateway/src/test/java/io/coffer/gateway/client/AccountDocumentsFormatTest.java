@@ -2,8 +2,8 @@ package io.coffer.gateway.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.metadata.ObjectOwnership;
-import io.coffer.common.metadata.PublicAccessBlock;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.gateway.xml.OwnershipControls;
 import io.coffer.gateway.xml.PublicAccessBlockConfiguration;
 import java.nio.charset.StandardCharsets;

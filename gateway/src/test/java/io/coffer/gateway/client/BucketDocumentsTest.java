@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.DocumentKind;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -41,7 +41,7 @@ final class BucketDocumentsTest {
     }
 
     private Bucket store(Bucket of, @Nullable ByteBuffer content) {
-        return group.tell(new SystemCommand.SetBucketDocument(of.id(), DocumentKind.CORS, content))
+        return group.tell(new BucketCommand.SetBucketDocument(of.id(), DocumentKind.CORS, content))
                 .bucket();
     }
 
@@ -109,8 +109,8 @@ final class BucketDocumentsTest {
         assertThat(buckets.recall("b").settings().documents()).containsKey(DocumentKind.CORS);
         assertThat(group.calls()).as("it did not ask again").hasSize(2);
         nowMillis += BucketCache.MAX_AGE_MILLIS;
-        group.tell(new SystemCommand.BeginBucketDeletion(bucket.id()));
-        group.tell(new SystemCommand.FinishBucketDeletion(bucket.id()));
+        group.tell(new BucketCommand.BeginBucketDeletion(bucket.id()));
+        group.tell(new BucketCommand.FinishBucketDeletion(bucket.id()));
         group.given().bucket("b", OWNER);
         assertThat(buckets.recall("b").id()).isEqualTo(new BucketId(2));
         assertThat(buckets.recall("b").id())

@@ -9,17 +9,18 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.id.UploadId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketQuery;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.Partition;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
-import io.coffer.common.metadata.Versioning;
+import io.coffer.common.metadata.account.AccountCommand;
+import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.GetUsage;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.time.WallClock;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -50,21 +51,21 @@ class MetadataServiceTest {
     @Test
     void aCommandThatFoundNoLeaderIsRepeatedUnderTheSameRequestId() throws Exception {
         client.intercept(Interceptor.unavailable().times(2));
-        service.tell(new SystemCommand.DeleteToken("k"));
+        service.tell(new ClusterCommand.DeleteToken("k"));
         assertThat(requests()).hasSize(3).containsOnly(requests().getFirst());
     }
 
     @Test
     void twoCommandsHaveTwoRequestIds() throws Exception {
-        service.tell(new SystemCommand.DeleteToken("k"));
-        service.tell(new SystemCommand.DeleteToken("k"));
+        service.tell(new ClusterCommand.DeleteToken("k"));
+        service.tell(new ClusterCommand.DeleteToken("k"));
         assertThat(requests()).doesNotHaveDuplicates();
     }
 
     @Test
     void withoutALeaderTheAnswerIs503InsideTheDeadline() {
         client.intercept(Interceptor.failing(new MetadataUnavailableException("no leader", null)));
-        assertThatThrownBy(() -> hasty.tell(new SystemCommand.DeleteToken("k")))
+        assertThatThrownBy(() -> hasty.tell(new ClusterCommand.DeleteToken("k")))
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SERVICE_UNAVAILABLE));
     }
@@ -72,7 +73,7 @@ class MetadataServiceTest {
     @Test
     void overloadIsAnswered503SlowDownLongBeforeTheDeadline() {
         client.intercept(Interceptor.failing(MetadataUnavailableException.overloaded("too many")));
-        assertThatThrownBy(() -> service.tell(new SystemCommand.DeleteToken("k")))
+        assertThatThrownBy(() -> service.tell(new ClusterCommand.DeleteToken("k")))
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
         assertThat(requests()).hasSize(4).containsOnly(requests().getFirst());
@@ -88,7 +89,7 @@ class MetadataServiceTest {
 
     private RequestError fullDisk() {
         try {
-            service.tell(new SystemCommand.DeleteToken("k"));
+            service.tell(new ClusterCommand.DeleteToken("k"));
             throw new AssertionError("it was done");
         } catch (RefusedException e) {
             RequestException told = Refusals.toS3(e);
@@ -104,26 +105,26 @@ class MetadataServiceTest {
     void overloadThatPassesIsNotSeen() throws Exception {
         client.intercept(Interceptor.failing(MetadataUnavailableException.overloaded("too many"))
                 .times(2));
-        service.tell(new SystemCommand.DeleteToken("k"));
+        service.tell(new ClusterCommand.DeleteToken("k"));
         assertThat(requests()).hasSize(3);
     }
 
     @Test
     void aMissingLeaderIsWaitedForLongerThanAnOverloadedOne() throws Exception {
         client.intercept(Interceptor.unavailable().times(5));
-        service.tell(new SystemCommand.DeleteToken("k"));
+        service.tell(new ClusterCommand.DeleteToken("k"));
         assertThat(requests()).hasSize(6);
     }
 
     @Test
     void aCallThatNeverReturnsIsGivenUpAtTheDeadline() {
         client.intercept(Interceptor.silent());
-        assertThatThrownBy(() -> hasty.ask(new SystemQuery.ListAccounts())).isInstanceOf(RequestException.class);
+        assertThatThrownBy(() -> hasty.ask(new AccountQuery.ListAccounts())).isInstanceOf(RequestException.class);
     }
 
     @Test
     void aRefusalIsNotRepeated() {
-        assertThatThrownBy(() -> service.tell(new SystemCommand.DeleteAccessKey("unknown")))
+        assertThatThrownBy(() -> service.tell(new AccountCommand.DeleteAccessKey("unknown")))
                 .isInstanceOf(RefusedException.class);
         assertThat(requests()).hasSize(1);
     }
@@ -132,10 +133,10 @@ class MetadataServiceTest {
     void aRepeatThatFindsNoSpaceLeavesTheFirstAttemptInDoubt() {
         Interceptor full = Interceptor.failing(new RefusedException(Refusal.NO_SPACE));
         client.intercept(full);
-        assertThatThrownBy(() -> service.tell(new SystemCommand.DeleteToken("k")))
+        assertThatThrownBy(() -> service.tell(new ClusterCommand.DeleteToken("k")))
                 .isInstanceOf(RefusedException.class);
         client.intercept(Interceptor.unavailable().times(1).andThen(full));
-        assertThatThrownBy(() -> service.tell(new SystemCommand.DeleteToken("k")))
+        assertThatThrownBy(() -> service.tell(new ClusterCommand.DeleteToken("k")))
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
     }
@@ -157,7 +158,7 @@ class MetadataServiceTest {
                     .isEqualTo(new GroupId((Integer) expected.get(1)));
         }
         client.given().bucket(bucket);
-        service.ask(bucket, "n", BucketQuery.GetUsage::new);
+        service.ask(bucket, "n", GetUsage::new);
         assertThat(groups()).containsExactly(new GroupId(2));
     }
 
@@ -168,7 +169,7 @@ class MetadataServiceTest {
         service.tell(
                 stale,
                 "k",
-                ref -> new BucketCommand.CreateUpload(
+                ref -> new UploadCommand.CreateUpload(
                         ref,
                         "k",
                         new UploadId(1, 1),
@@ -184,7 +185,7 @@ class MetadataServiceTest {
     void aBucketThatWasDeletedAndMadeAgainIsNotFollowed() {
         Bucket stale = bucket(1, partition(1, "", "", 1, 1));
         client.given().bucket(bucket(2, partition(9, "", "", 1, 1)));
-        assertThatThrownBy(() -> service.ask(stale, "k", BucketQuery.GetUsage::new))
+        assertThatThrownBy(() -> service.ask(stale, "k", GetUsage::new))
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.NO_SUCH_BUCKET));
     }

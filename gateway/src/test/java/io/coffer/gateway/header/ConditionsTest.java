@@ -3,7 +3,7 @@ package io.coffer.gateway.header;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.ReadConditions.Outcome;

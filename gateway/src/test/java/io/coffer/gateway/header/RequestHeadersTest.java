@@ -3,8 +3,8 @@ package io.coffer.gateway.header;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.GroupRewrap;
-import io.coffer.common.metadata.KeyRewrap;
-import io.coffer.common.metadata.KeyUsers;
-import io.coffer.common.metadata.MasterKey;
-import io.coffer.common.metadata.SealTable;
-import io.coffer.common.metadata.wire.EncryptionCodec;
-import io.coffer.common.metadata.wire.RewrapCodec;
+import io.coffer.common.metadata.encryption.GroupRewrap;
+import io.coffer.common.metadata.encryption.KeyRewrap;
+import io.coffer.common.metadata.encryption.KeyStoreCodec;
+import io.coffer.common.metadata.encryption.KeyUsers;
+import io.coffer.common.metadata.encryption.MasterKey;
+import io.coffer.common.metadata.encryption.RewrapCodec;
+import io.coffer.common.metadata.encryption.SealTable;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -57,8 +57,8 @@ class KeyStoreFormatTest {
     @Test
     void whatDataNeedsHasItsBytes() {
         List<MasterKey> keys = List.of(KEYS.getLast().withNeededFrom(5));
-        assertThat(hex(EncryptionCodec.encode(keys))).isEqualTo(GOLDEN_NEEDED);
-        assertThat(EncryptionCodec.decodeKeys(EncryptionCodec.encode(keys))).isEqualTo(keys);
+        assertThat(hex(KeyStoreCodec.encode(keys))).isEqualTo(GOLDEN_NEEDED);
+        assertThat(KeyStoreCodec.decodeKeys(KeyStoreCodec.encode(keys))).isEqualTo(keys);
         assertThat(keys.getFirst().withNeededFrom(2)).isEqualTo(keys.getFirst());
     }
 
@@ -71,8 +71,8 @@ class KeyStoreFormatTest {
                 new UUID(1, 2), new KeyUsers(KeyUsers.Scope.NAMED, Set.of(new AccountId("000000000001"))),
                 new UUID(3, 4), KeyUsers.EVERY_ACCOUNT,
                 new UUID(5, 6), KeyUsers.ANYBODY);
-        assertThat(hex(EncryptionCodec.encodeUsers(users))).isEqualTo(GOLDEN_USERS);
-        assertThat(EncryptionCodec.decodeUsers(ByteBuffer.wrap(HexFormat.of().parseHex(GOLDEN_USERS))))
+        assertThat(hex(KeyStoreCodec.encodeUsers(users))).isEqualTo(GOLDEN_USERS);
+        assertThat(KeyStoreCodec.decodeUsers(ByteBuffer.wrap(HexFormat.of().parseHex(GOLDEN_USERS))))
                 .isEqualTo(users);
     }
 
@@ -123,8 +123,8 @@ class KeyStoreFormatTest {
 
     @Test
     void theStoreHasItsBytes() {
-        assertThat(hex(EncryptionCodec.encode(KEYS))).isEqualTo(GOLDEN);
-        assertThat(EncryptionCodec.decodeKeys(ByteBuffer.wrap(HexFormat.of().parseHex(GOLDEN))))
+        assertThat(hex(KeyStoreCodec.encode(KEYS))).isEqualTo(GOLDEN);
+        assertThat(KeyStoreCodec.decodeKeys(ByteBuffer.wrap(HexFormat.of().parseHex(GOLDEN))))
                 .isEqualTo(KEYS);
     }
 }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.KeyUsers;
-import io.coffer.common.metadata.MasterKey;
 import io.coffer.common.metadata.Query;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.wire.EncryptionCodec;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.encryption.KeyStoreCodec;
+import io.coffer.common.metadata.encryption.KeyUsers;
+import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
@@ -48,7 +48,7 @@ class KeyStoreTest {
     /** Somebody else changes the document just before each of the next changes. */
     private void overtakeNextChanges(int count) {
         Interceptor overtaking = Interceptor.before(call -> {
-            String name = ((SystemCommand.SetDocument) call.message()).name();
+            String name = ((ClusterCommand.SetDocument) call.message()).name();
             documents
                     .given()
                     .document(name, documents.document(name).orElseThrow().value());
@@ -258,7 +258,7 @@ class KeyStoreTest {
     @Test
     void whoMayUseAKeyOutlivesChangesByVersionsThatKnowNoUsers() throws Exception {
         store.create(ACCOUNT, "k", "");
-        assertThat(EncryptionCodec.decodeKeys(
+        assertThat(KeyStoreCodec.decodeKeys(
                         documents.document("key-store").orElseThrow().value()))
                 .allMatch(key -> key.users().equals(KeyUsers.ANYBODY));
         assertThat(store.keys()).allMatch(key -> key.users().equals(KeyUsers.OWNER));

@@ -15,16 +15,16 @@ import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.DataRun;
-import io.coffer.common.metadata.ExtentSlice;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.ObjectVersion;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand.MarkBehind;
-import io.coffer.common.metadata.Versioning;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.VolumeCommand.MarkBehind;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.gateway.client.ClusterMapCache;
@@ -156,7 +156,7 @@ abstract class ObjectDataFixture {
         return send(found(slices, offset, length), keys);
     }
 
-    byte[] send(Reply.ObjectReply found, @Nullable DataKeys keys) throws Exception {
+    byte[] send(ObjectReply found, @Nullable DataKeys keys) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (S3Response.Body body = reader.body(bucket(), "k", found, keys)) {
             body.writeTo(new ResponseSink() {
@@ -186,7 +186,7 @@ abstract class ObjectDataFixture {
         return out.toByteArray();
     }
 
-    static Reply.ObjectReply found(List<ExtentSlice> slices, long offset, long length) {
+    static ObjectReply found(List<ExtentSlice> slices, long offset, long length) {
         List<DataRun> runs = new ArrayList<>();
         long skip = offset;
         for (ExtentSlice slice : slices) {
@@ -195,7 +195,7 @@ abstract class ObjectDataFixture {
             }
             skip = Math.max(0, skip - slice.length());
         }
-        return new Reply.ObjectReply(version(offset + length), offset, length, runs);
+        return new ObjectReply(version(offset + length), offset, length, runs);
     }
 
     static ObjectVersion version(long size) {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.io.PooledBuffer;
-import io.coffer.common.metadata.ExtentSlice;
-import io.coffer.common.metadata.Payload;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.Payload;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.ResponseSink;

@@ -3,10 +3,10 @@ package io.coffer.gateway.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.metadata.DataRun;
-import io.coffer.common.metadata.ExtentSlice;
-import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.Payload;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.payload.ObjectBody;
@@ -74,7 +74,7 @@ class SealedObjectDataTest extends ObjectDataFixture {
             assertThat(stored.size()).isEqualTo(1000);
             assertThat(inline.bytes().remaining()).isEqualTo(SealedLayout.sealedLength(1000));
             DataRun run = new DataRun.InlineRun(inline.bytes(), 10, 20, inline.seal());
-            assertThat(send(new Reply.ObjectReply(version(1000), 10, 20, List.of(run)), keys()))
+            assertThat(send(new ObjectReply(version(1000), 10, 20, List.of(run)), keys()))
                     .isEqualTo(Arrays.copyOfRange(bytes, 10, 30));
         }
         try (StoredBody stored = writer.write(bucket(), "k", body(new byte[0], 1), digest -> {}, sealer())) {

@@ -18,14 +18,14 @@ import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.ExtentSlice;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemCommand.MarkBehind;
-import io.coffer.common.metadata.SystemCommand.MissedWrite;
-import io.coffer.common.metadata.Versioning;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.MissedWrite;
+import io.coffer.common.metadata.cluster.VolumeCommand;
+import io.coffer.common.metadata.cluster.VolumeCommand.MarkBehind;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.gateway.client.ClusterMapCache;
@@ -240,7 +240,7 @@ class SeveralNodesTest {
         // The volume goes on to another epoch whenever the writer is about to report the missing member.
         group.intercept(Interceptor.before(call -> {
                     Volume now = group.map().volumes().get(only.id());
-                    group.tell(new SystemCommand.UpdateVolume(now, now.epoch()));
+                    group.tell(new VolumeCommand.UpdateVolume(now, now.epoch()));
                 })
                 .when(MetadataCall::isCommand));
         assertThatThrownBy(() -> write(bytes(SHORT), () -> fault(only, 1, MemoryChunkStore.Fault.UNAVAILABLE)))

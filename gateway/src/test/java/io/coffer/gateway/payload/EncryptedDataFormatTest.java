@@ -2,7 +2,7 @@ package io.coffer.gateway.payload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.common.metadata.Seal;
+import io.coffer.common.metadata.encryption.Seal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;

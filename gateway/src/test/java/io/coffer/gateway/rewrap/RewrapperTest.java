@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.Encryption;
-import io.coffer.common.metadata.GroupRewrap;
-import io.coffer.common.metadata.KeyRewrap;
-import io.coffer.common.metadata.MasterKey;
-import io.coffer.common.metadata.Seal;
-import io.coffer.common.metadata.SealTable;
-import io.coffer.common.metadata.wire.RewrapCodec;
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.encryption.FindSeals;
+import io.coffer.common.metadata.encryption.GroupRewrap;
+import io.coffer.common.metadata.encryption.KeyRewrap;
+import io.coffer.common.metadata.encryption.MasterKey;
+import io.coffer.common.metadata.encryption.RewrapCodec;
+import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.metadata.encryption.SealTable;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.WallClock;
 import io.coffer.gateway.client.ClusterMapCache;
@@ -97,7 +97,7 @@ class RewrapperTest {
 
     private void beforeEachSearch(Consumer<SealTable> action) {
         groups.intercept(Interceptor.before(call -> {
-            if (call.message() instanceof BucketQuery.FindSeals find) {
+            if (call.message() instanceof FindSeals find) {
                 action.accept(find.table());
             }
         }));

@@ -6,21 +6,25 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.Encryption;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionRef;
-import io.coffer.common.metadata.Payload;
+import io.coffer.common.metadata.BucketGroupCommand;
+import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.Seal;
-import io.coffer.common.metadata.SealTable;
-import io.coffer.common.metadata.SealedRow;
-import io.coffer.common.metadata.VersionSelector;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.encryption.FindSeals;
+import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.metadata.encryption.SealTable;
+import io.coffer.common.metadata.encryption.SealedRow;
+import io.coffer.common.metadata.object.DeleteReply;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -66,7 +70,7 @@ final class SealedBucket {
 
     /** Appends to an object of one run, which makes pieces of a chain of both. */
     void append(String key, Seal seal, Encryption encryption) {
-        tell(new BucketCommand.AppendObject(
+        tell(new ObjectCommand.AppendObject(
                 partition,
                 key,
                 OWNER,
@@ -84,10 +88,10 @@ final class SealedBucket {
     /** An unfinished upload with a part for each seal. */
     void upload(String key, Encryption encryption, Seal... seals) {
         UploadId upload = UploadId.create(System.currentTimeMillis(), new Random());
-        tell(new BucketCommand.CreateUpload(
+        tell(new UploadCommand.CreateUpload(
                 partition, key, upload, OWNER, OWNER, ObjectAttributes.EMPTY.withEncryption(encryption), null, null));
         for (int i = 0; i < seals.length; i++) {
-            tell(new BucketCommand.PutPart(partition, key, upload, i + 1, TestGroup.ETAG, 1, null, run(seals[i])));
+            tell(new UploadCommand.PutPart(partition, key, upload, i + 1, TestGroup.ETAG, 1, null, run(seals[i])));
         }
     }
 
@@ -108,8 +112,7 @@ final class SealedBucket {
     List<SealedRow> rows(UUID key, SealTable table) {
         return metadata.ask(
                         GroupId.ONLY_BUCKETS,
-                        new BucketQuery.FindSeals(
-                                key, Integer.MAX_VALUE, table, NOTHING, NOTHING, BucketQuery.MAX_PAGE))
+                        new FindSeals(key, Integer.MAX_VALUE, table, NOTHING, NOTHING, Query.MAX_PAGE))
                 .rows();
     }
 
@@ -120,12 +123,12 @@ final class SealedBucket {
                 .toList();
     }
 
-    private Reply.DeleteReply delete(String key, @Nullable VersionSelector version) {
+    private DeleteReply delete(String key, @Nullable VersionSelector version) {
         return tell(
-                new BucketCommand.DeleteObject(partition, TestGroup.target(key, version), Versioning.ENABLED, OWNER));
+                new ObjectCommand.DeleteObject(partition, TestGroup.target(key, version), Versioning.ENABLED, OWNER));
     }
 
-    private <R extends Reply> R tell(BucketCommand<R> command) {
+    private <R extends Reply> R tell(BucketGroupCommand<R> command) {
         return metadata.tell(GroupId.ONLY_BUCKETS, command);
     }
 

@@ -3,10 +3,10 @@ package io.coffer.gateway.xml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.metadata.AccessControlList;
-import io.coffer.common.metadata.AccessControlList.Grant;
-import io.coffer.common.metadata.AccessControlList.Grantee;
-import io.coffer.common.metadata.AccessControlList.Permission;
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.AccessControlList.Grant;
+import io.coffer.common.metadata.bucket.AccessControlList.Grantee;
+import io.coffer.common.metadata.bucket.AccessControlList.Permission;
 import io.coffer.gateway.access.acl.GranteeName;
 import io.coffer.gateway.access.acl.NamedGrant;
 import io.coffer.gateway.error.RequestError;

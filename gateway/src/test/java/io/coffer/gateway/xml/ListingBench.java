@@ -2,9 +2,9 @@ package io.coffer.gateway.xml;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.VersionId;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.Reply.Entry;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectVersion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

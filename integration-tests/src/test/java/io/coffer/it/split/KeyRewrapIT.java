@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.SealTable;
-import io.coffer.common.metadata.SealedRow;
+import io.coffer.common.metadata.encryption.FindSeals;
+import io.coffer.common.metadata.encryption.SealTable;
+import io.coffer.common.metadata.encryption.SealedRow;
 import io.coffer.gateway.s3.S3Settings;
 import io.coffer.it.OwnStore;
 import io.coffer.it.store.RawResponse;
@@ -207,7 +207,7 @@ class KeyRewrapIT {
             for (SealTable table : SealTable.values()) {
                 all.addAll(split.ask(
                                 new GroupId(group),
-                                new BucketQuery.FindSeals(UUID.fromString(id), version, table, NOTHING, NOTHING, 1000))
+                                new FindSeals(UUID.fromString(id), version, table, NOTHING, NOTHING, 1000))
                         .rows());
             }
         }

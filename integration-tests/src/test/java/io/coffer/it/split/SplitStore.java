@@ -13,11 +13,12 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.metadata.Bucket;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.SystemGroupCommand;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
@@ -101,14 +102,14 @@ final class SplitStore implements AutoCloseable {
                 .run(cluster, new Node(node, "site/rack/node", ""), data.disks(), POLICY)
                 .root()
                 .id();
-        tell(new SystemCommand.RegisterNode(
+        tell(new NodeCommand.RegisterNode(
                 new Node(metaserver, Node.Role.METASERVER, "", "site/rack/node", "", "", Node.State.UP, false)));
         for (MetadataGroup group : bucketGroups) {
-            tell(new SystemCommand.SetGroup(group));
+            tell(new NodeCommand.SetGroup(group));
         }
     }
 
-    private void tell(SystemCommand<?> command) {
+    private void tell(SystemGroupCommand<?> command) {
         meta.client()
                 .submit(GroupId.SYSTEM, RequestId.create(System.currentTimeMillis(), random), command)
                 .join();
@@ -196,7 +197,7 @@ final class SplitStore implements AutoCloseable {
     /** The group in which a bucket lives. */
     GroupId groupOf(String bucket) {
         Bucket found = meta.client()
-                .query(GroupId.SYSTEM, new SystemQuery.GetBucket(bucket))
+                .query(GroupId.SYSTEM, new BucketQuery.GetBucket(bucket))
                 .join()
                 .bucket();
         return found.partitions().getFirst().group();

@@ -7,19 +7,23 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.BucketSetting;
-import io.coffer.common.metadata.BucketSettings;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.ObjectVersion;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.Payload;
+import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.DeleteTarget;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.VersionsPage;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.time.ManualTime;
 import io.coffer.gateway.client.BucketCache;
 import io.coffer.gateway.client.MetadataService;
@@ -196,17 +200,16 @@ final class BucketSettingsSim {
                         ? metadata.tell(
                                         bucket,
                                         key,
-                                        ref -> new BucketCommand.DeleteObject(
+                                        ref -> new ObjectCommand.DeleteObject(
                                                 ref,
-                                                new BucketCommand.DeleteTarget(
-                                                        key, null, WriteCondition.NONE, -1, -1, false),
+                                                new DeleteTarget(key, null, WriteCondition.NONE, -1, -1, false),
                                                 bucket.versioning(),
                                                 bucket.owner()))
                                 .nullVersion()
                         : metadata.tell(
                                         bucket,
                                         key,
-                                        ref -> new BucketCommand.PutObject(
+                                        ref -> new ObjectCommand.PutObject(
                                                 ref,
                                                 key,
                                                 bucket.owner(),
@@ -243,10 +246,10 @@ final class BucketSettingsSim {
         private Set<Long> versions(String key) {
             Bucket bucket = bucket();
             Partition partition = MetadataService.partitionOf(bucket, key);
-            Reply.VersionsPage page = groups.ask(
+            VersionsPage page = groups.ask(
                     partition.group(),
-                    new BucketQuery.ListVersions(
-                            MetadataService.ref(bucket, partition), key, "", "", null, BucketQuery.MAX_PAGE));
+                    new ObjectQuery.ListVersions(
+                            MetadataService.ref(bucket, partition), key, "", "", null, Query.MAX_PAGE));
             Set<Long> found = new HashSet<>();
             page.entries().forEach(entry -> {
                 if (entry instanceof Reply.Entry.Item<ObjectVersion>(ObjectVersion version)) {
@@ -299,9 +302,10 @@ final class BucketSettingsSim {
             if (dies && (!call.isCommand() || random.nextBoolean())) {
                 throw new Killed();
             }
-            CompletableFuture<Reply> answer = !tellsPartitions && call.message() instanceof BucketCommand.ApplySettings
-                    ? CompletableFuture.completedFuture(Reply.DONE)
-                    : proceed.get();
+            CompletableFuture<Reply> answer =
+                    !tellsPartitions && call.message() instanceof PartitionCommand.ApplySettings
+                            ? CompletableFuture.completedFuture(Reply.DONE)
+                            : proceed.get();
             if (dies) {
                 throw new Killed();
             }

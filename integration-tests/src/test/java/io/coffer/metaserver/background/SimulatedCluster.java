@@ -12,12 +12,14 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.metadata.HeldOrphans;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
+import io.coffer.common.metadata.account.AccountCommand;
+import io.coffer.common.metadata.cluster.BehindReply;
+import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.time.ManualTime;
 import io.coffer.dataserver.background.NodeRegistration;
 import io.coffer.dataserver.background.SystemGroup;
@@ -189,11 +191,11 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
         this.metadata = new MemoryMetadata(time);
         Predicate<MetadataCall> isLost = call -> losing && random.nextDouble() < lost;
         // Without the marks of missed writes the simulation must fail, which shows that they matter.
-        Interceptor forgetful = (call, proceed) -> CompletableFuture.completedFuture(new Reply.BehindReply(List.of()));
+        Interceptor forgetful = (call, proceed) -> CompletableFuture.completedFuture(new BehindReply(List.of()));
         metadata.intercept(Interceptor.before(call -> others())
                 .andThen(Interceptor.unavailable().when(isLost))
                 .andThen(Interceptor.losingAnswers().when(isLost).when(MetadataCall::isCommand))
-                .andThen(forgetful.when(call -> !marks && call.message() instanceof SystemCommand.MarkBehind)));
+                .andThen(forgetful.when(call -> !marks && call.message() instanceof VolumeCommand.MarkBehind)));
         LedGroups groups = LedGroups.of(GroupId.ONLY_BUCKETS);
         for (int number = 1; number <= 6; number++) {
             nodes.add(new SimulatedNode(number));
@@ -211,7 +213,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
                 "foundation",
                 () -> calls.tell(
                         GroupId.SYSTEM,
-                        new SystemCommand.CreateAccount(
+                        new AccountCommand.CreateAccount(
                                 new AccountId("000000000001"), "0".repeat(64), "root", "", true)));
     }
 
@@ -374,7 +376,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
                                 ? Node.State.DOWN // with a disk lost, a lost node would be the second loss at once
                                 : Node.State.LOST;
                 if (state != known.state() && (state != Node.State.UP || node.registered)) {
-                    calls.tell(GroupId.SYSTEM, new SystemCommand.SetNodeState(node.self.id(), state));
+                    calls.tell(GroupId.SYSTEM, new NodeCommand.SetNodeState(node.self.id(), state));
                 }
             }
         });
@@ -400,7 +402,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
         attempt(
                 "drain",
                 () -> new Calls(metadata, time, random)
-                        .tell(GroupId.SYSTEM, new SystemCommand.SetNodeDraining(node.self.id(), draining)));
+                        .tell(GroupId.SYSTEM, new NodeCommand.SetNodeDraining(node.self.id(), draining)));
     }
 
     /** An empty disk is in the place of another from the next start on. */

@@ -5,8 +5,8 @@ import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.Sealer;
@@ -42,7 +42,7 @@ public final class AuthorityDocument {
 
     /** The authority; fails like every query, and with NO_SUCH_DOCUMENT before it was stored. */
     CompletableFuture<CertificateAuthority> read() {
-        return metadata.query(GroupId.SYSTEM, new SystemQuery.GetDocument(NAME))
+        return metadata.query(GroupId.SYSTEM, new ClusterQuery.GetDocument(NAME))
                 .thenApply(document -> open(document.value()));
     }
 
@@ -72,7 +72,7 @@ public final class AuthorityDocument {
     CompletableFuture<Void> store(CertificateAuthority authority) {
         RequestId request = RequestId.create(metadata.birthMillis(clock.millis()), random);
         ByteBuffer sealed = sealer.seal(SEALED_OF, authority.encode());
-        return metadata.submit(GroupId.SYSTEM, request, new SystemCommand.SetDocument(NAME, 0, sealed))
+        return metadata.submit(GroupId.SYSTEM, request, new ClusterCommand.SetDocument(NAME, 0, sealed))
                 .<Void>thenApply(stored -> null)
                 .exceptionallyCompose(failure -> isConflict(failure)
                         ? read().thenAccept(stored -> {

@@ -2,23 +2,23 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand.ApplySettings;
-import io.coffer.common.metadata.BucketCommand.ClosePartition;
-import io.coffer.common.metadata.BucketCommand.OpenPartition;
-import io.coffer.common.metadata.BucketCommand.ReopenPartition;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.Purge;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand.ActivateBucket;
-import io.coffer.common.metadata.SystemCommand.CancelBucketDeletion;
-import io.coffer.common.metadata.SystemCommand.FinishBucketDeletion;
-import io.coffer.common.metadata.SystemCommand.NoteSettingsApplied;
-import io.coffer.common.metadata.SystemQuery.ListBuckets;
-import io.coffer.common.metadata.SystemQuery.ListPurges;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketCommand.ActivateBucket;
+import io.coffer.common.metadata.bucket.BucketCommand.CancelBucketDeletion;
+import io.coffer.common.metadata.bucket.BucketCommand.FinishBucketDeletion;
+import io.coffer.common.metadata.bucket.BucketCommand.NoteSettingsApplied;
+import io.coffer.common.metadata.bucket.BucketQuery.ListBuckets;
+import io.coffer.common.metadata.bucket.BucketQuery.ListPurges;
+import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand.ApplySettings;
+import io.coffer.common.metadata.bucket.PartitionCommand.ClosePartition;
+import io.coffer.common.metadata.bucket.PartitionCommand.OpenPartition;
+import io.coffer.common.metadata.bucket.PartitionCommand.ReopenPartition;
+import io.coffer.common.metadata.bucket.Purge;
 import io.coffer.common.time.WallClock;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -64,8 +64,7 @@ final class BucketFinisher implements Step {
             onTheirWay.clear();
             return Progress.DONE;
         }
-        Reply.BucketsReply page =
-                calls.ask(GroupId.SYSTEM, new ListBuckets(null, "", after, "", Limits.BUCKETS_PER_STEP));
+        BucketsReply page = calls.ask(GroupId.SYSTEM, new ListBuckets(null, "", after, "", Limits.BUCKETS_PER_STEP));
         for (Bucket bucket : page.buckets()) {
             boolean onItsWay =
                     bucket.state() != Bucket.State.ACTIVE || bucket.settings().isPending();

@@ -2,18 +2,18 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand.ClosePartition;
-import io.coffer.common.metadata.BucketCommand.PurgePartition;
-import io.coffer.common.metadata.BucketCommand.ReopenPartition;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.Purge;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand.FinishBucketDeletion;
-import io.coffer.common.metadata.SystemCommand.NotePurge;
-import io.coffer.common.metadata.SystemQuery.ListPurges;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketCommand.FinishBucketDeletion;
+import io.coffer.common.metadata.bucket.BucketCommand.NotePurge;
+import io.coffer.common.metadata.bucket.BucketQuery.ListPurges;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand.ClosePartition;
+import io.coffer.common.metadata.bucket.PartitionCommand.ReopenPartition;
+import io.coffer.common.metadata.bucket.Purge;
+import io.coffer.common.metadata.object.ObjectCommand.PurgePartition;
+import io.coffer.common.metadata.object.PurgedReply;
 import io.coffer.common.time.WallClock;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -99,7 +99,7 @@ final class BucketPurger implements Step {
             return;
         }
         Partition partition = current.bucket.partitions().get(current.partition);
-        Reply.PurgedReply purged = calls.tell(
+        PurgedReply purged = calls.tell(
                 partition.group(),
                 new PurgePartition(current.bucket.id(), partition.id(), current.after, Limits.PURGED_PER_STEP));
         current.versions += purged.versions();

@@ -9,7 +9,7 @@ import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.time.WallClock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -43,7 +43,7 @@ final class Calls {
     }
 
     ClusterMap map() throws MetadataUnavailableException, RefusedException, InterruptedException {
-        return ask(GroupId.SYSTEM, new SystemQuery.GetClusterMap()).map();
+        return ask(GroupId.SYSTEM, new ClusterQuery.GetClusterMap()).map();
     }
 
     long now() {

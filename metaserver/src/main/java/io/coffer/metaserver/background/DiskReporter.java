@@ -9,7 +9,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand.ReportDisk;
+import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
 import io.coffer.common.time.Ticker;
 import java.util.Comparator;
 import java.util.HashMap;

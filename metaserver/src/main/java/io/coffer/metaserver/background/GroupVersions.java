@@ -2,13 +2,13 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.BucketCommand.RaiseGroupVersion;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand.RaiseClusterVersion;
-import io.coffer.common.metadata.SystemQuery.GetClusterId;
+import io.coffer.common.metadata.cluster.ClusterCommand.RaiseClusterVersion;
+import io.coffer.common.metadata.cluster.ClusterIdReply;
+import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterId;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ final class GroupVersions implements Step {
      */
     static void begin(Calls calls, KnownVersions versions)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
-        Reply.ClusterIdReply known = calls.ask(GroupId.SYSTEM, new GetClusterId());
+        ClusterIdReply known = calls.ask(GroupId.SYSTEM, new GetClusterId());
         if (known.cluster() == null && known.version() < versions.newest()) {
             try {
                 calls.tell(GroupId.SYSTEM, new RaiseClusterVersion(versions.newest()));

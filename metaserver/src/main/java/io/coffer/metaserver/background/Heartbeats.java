@@ -4,7 +4,7 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.metadata.Heartbeat;
+import io.coffer.common.metadata.cluster.Heartbeat;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import java.time.Duration;

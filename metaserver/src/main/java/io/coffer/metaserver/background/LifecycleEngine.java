@@ -3,16 +3,17 @@ package io.coffer.metaserver.background;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
+import io.coffer.common.lifecycle.LifecycleCodec;
 import io.coffer.common.lifecycle.LifecycleRules;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.DocumentKind;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.Partition;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemQuery.GetBucketDocument;
-import io.coffer.common.metadata.SystemQuery.ListBuckets;
-import io.coffer.common.metadata.wire.LifecycleCodec;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketDocumentReply;
+import io.coffer.common.metadata.bucket.BucketQuery.GetBucketDocument;
+import io.coffer.common.metadata.bucket.BucketQuery.ListBuckets;
+import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.Partition;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -101,8 +102,7 @@ final class LifecycleEngine implements Step {
     }
 
     private void list() throws MetadataUnavailableException, RefusedException, InterruptedException {
-        Reply.BucketsReply page =
-                calls.ask(GroupId.SYSTEM, new ListBuckets(null, "", after, "", Limits.BUCKETS_PER_STEP));
+        BucketsReply page = calls.ask(GroupId.SYSTEM, new ListBuckets(null, "", after, "", Limits.BUCKETS_PER_STEP));
         for (Bucket bucket : page.buckets()) {
             long revision = bucket.settings().revisionOf(DocumentKind.LIFECYCLE);
             if (revision == 0 || bucket.state() != Bucket.State.ACTIVE) {
@@ -131,8 +131,7 @@ final class LifecycleEngine implements Step {
     private void begin(Candidate candidate)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         long now = calls.now();
-        Optional<Reply.BucketDocumentReply> document =
-                document(candidate.bucket().id());
+        Optional<BucketDocumentReply> document = document(candidate.bucket().id());
         if (document.isEmpty() || !groups.leads(candidate.partition().group())) {
             return;
         }
@@ -153,7 +152,7 @@ final class LifecycleEngine implements Step {
         active.add(new Active(candidate, scan, pass, now));
     }
 
-    private Optional<Reply.BucketDocumentReply> document(BucketId bucket)
+    private Optional<BucketDocumentReply> document(BucketId bucket)
             throws MetadataUnavailableException, InterruptedException {
         try {
             return Optional.of(calls.ask(GroupId.SYSTEM, new GetBucketDocument(bucket, DocumentKind.LIFECYCLE)));

@@ -1,6 +1,6 @@
 package io.coffer.metaserver.background;
 
-import io.coffer.common.metadata.BucketCommand.DeleteTarget;
+import io.coffer.common.metadata.object.DeleteTarget;
 
 /** Something that rules let go, with the condition under which they do. */
 record LifecycleRemoval(Kind kind, DeleteTarget target) {

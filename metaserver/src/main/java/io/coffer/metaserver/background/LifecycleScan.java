@@ -2,23 +2,24 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.lifecycle.LifecycleRules;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand.AbortUpload;
-import io.coffer.common.metadata.BucketCommand.DeleteObjects;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.BucketQuery.ListUploads;
-import io.coffer.common.metadata.BucketQuery.ListVersions;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.ObjectVersion;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionRef;
+import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.Reply.DeleteReply;
 import io.coffer.common.metadata.Reply.Entry;
-import io.coffer.common.metadata.Upload;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.object.DeleteReply;
+import io.coffer.common.metadata.object.ObjectCommand.DeleteObjects;
+import io.coffer.common.metadata.object.ObjectQuery.ListVersions;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.VersionsPage;
+import io.coffer.common.metadata.upload.Upload;
+import io.coffer.common.metadata.upload.UploadCommand.AbortUpload;
+import io.coffer.common.metadata.upload.UploadQuery.ListUploads;
+import io.coffer.common.metadata.upload.UploadsPage;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ final class LifecycleScan {
     private @Nullable Upload lastUpload;
 
     /** Where the last page stopped on its way. */
-    private ByteBuffer resume = BucketQuery.BEGIN;
+    private ByteBuffer resume = Query.BEGIN;
 
     LifecycleScan(
             Calls calls,
@@ -95,7 +96,7 @@ final class LifecycleScan {
 
     private void readVersions() throws MetadataUnavailableException, RefusedException, InterruptedException {
         ObjectVersion last = lastVersion;
-        Reply.VersionsPage page = calls.ask(
+        VersionsPage page = calls.ask(
                 partition.group(),
                 new ListVersions(
                         ref,
@@ -103,7 +104,7 @@ final class LifecycleScan {
                         "",
                         last == null ? "" : last.key(),
                         last == null ? null : new VersionSelector.Exact(last.version()),
-                        BucketQuery.MAX_PAGE,
+                        Query.MAX_PAGE,
                         true,
                         resume));
         resume = page.resume();
@@ -123,7 +124,7 @@ final class LifecycleScan {
 
     private void readUploads() throws MetadataUnavailableException, RefusedException, InterruptedException {
         Upload last = lastUpload;
-        Reply.UploadsPage page = calls.ask(
+        UploadsPage page = calls.ask(
                 partition.group(),
                 new ListUploads(
                         ref,
@@ -131,7 +132,7 @@ final class LifecycleScan {
                         "",
                         last == null ? "" : last.key(),
                         last == null ? null : last.id(),
-                        BucketQuery.MAX_PAGE,
+                        Query.MAX_PAGE,
                         resume));
         resume = page.resume();
         long now = calls.now();

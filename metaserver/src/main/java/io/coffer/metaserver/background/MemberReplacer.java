@@ -5,7 +5,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand.UpdateVolume;
+import io.coffer.common.metadata.cluster.VolumeCommand.UpdateVolume;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -6,7 +6,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand.SetNodeState;
+import io.coffer.common.metadata.cluster.NodeCommand.SetNodeState;
 import io.coffer.common.time.Ticker;
 import java.time.Duration;
 import java.util.HashMap;

@@ -3,13 +3,13 @@ package io.coffer.metaserver.background;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.HeldOrphans;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand.SetDocument;
-import io.coffer.common.metadata.SystemQuery.GetDocument;
+import io.coffer.common.metadata.cluster.ClusterCommand.SetDocument;
+import io.coffer.common.metadata.cluster.ClusterQuery.GetDocument;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.cluster.HeldOrphans;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -39,7 +39,7 @@ final class OrphanNotes {
 
     private Kept kept() throws MetadataUnavailableException, RefusedException, InterruptedException {
         try {
-            Reply.DocumentReply document = calls.ask(GroupId.SYSTEM, new GetDocument(HeldOrphans.NAME));
+            DocumentReply document = calls.ask(GroupId.SYSTEM, new GetDocument(HeldOrphans.NAME));
             last = HeldOrphans.decode(document.value());
             return new Kept(document.revision(), last);
         } catch (RefusedException e) {

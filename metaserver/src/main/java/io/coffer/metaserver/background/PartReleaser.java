@@ -1,9 +1,9 @@
 package io.coffer.metaserver.background;
 
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.BucketCommand.ReleaseParts;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.reclaim.ReclaimCommand.ReleaseParts;
 
 /** Lets the groups release the parts of discarded uploads and assemblies, a bounded number of rows per command. */
 final class PartReleaser implements Step {

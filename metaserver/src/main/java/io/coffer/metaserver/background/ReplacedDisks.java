@@ -7,7 +7,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand.RemoveDisk;
+import io.coffer.common.metadata.cluster.NodeCommand.RemoveDisk;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

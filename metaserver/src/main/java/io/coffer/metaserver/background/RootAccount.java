@@ -2,11 +2,11 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.Account;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand.CreateAccount;
-import io.coffer.common.metadata.SystemQuery.ListAccounts;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountCommand.CreateAccount;
+import io.coffer.common.metadata.account.AccountQuery.ListAccounts;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.random.RandomGenerator;

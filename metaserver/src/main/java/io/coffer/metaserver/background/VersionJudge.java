@@ -3,8 +3,8 @@ package io.coffer.metaserver.background;
 import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.lifecycle.LifecycleRules;
 import io.coffer.common.lifecycle.LifecycleRules.Facts;
-import io.coffer.common.metadata.BucketCommand.DeleteTarget;
-import io.coffer.common.metadata.ObjectVersion;
+import io.coffer.common.metadata.object.DeleteTarget;
+import io.coffer.common.metadata.object.ObjectVersion;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

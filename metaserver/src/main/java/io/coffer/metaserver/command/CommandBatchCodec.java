@@ -1,8 +1,9 @@
 package io.coffer.metaserver.command;
 
 import com.google.protobuf.CodedOutputStream;
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.codec.Messages;
 import io.coffer.common.metadata.wire.MetadataCodec;
-import io.coffer.common.metadata.wire.ValueCodec;
 import io.coffer.proto.metadata.CommandMessages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +18,7 @@ public final class CommandBatchCodec {
     /** The message of one command; its serialized size is what it adds to a batch, but for a few bytes of framing. */
     public static CommandMessages.Envelope message(CommandBatch.Envelope envelope) {
         return CommandMessages.Envelope.newBuilder()
-                .setRequest(ValueCodec.encode(envelope.request()))
+                .setRequest(IdCodec.encode(envelope.request()))
                 .setCommand(MetadataCodec.encode(envelope.command()))
                 .build();
     }
@@ -72,11 +73,11 @@ public final class CommandBatchCodec {
      * @throws IllegalArgumentException if the bytes aren't a batch
      */
     public static CommandBatch decode(ByteBuffer bytes) {
-        CommandMessages.CommandBatch message = MetadataCodec.parse(CommandMessages.CommandBatch.parser(), bytes);
+        CommandMessages.CommandBatch message = Messages.parse(CommandMessages.CommandBatch.parser(), bytes);
         List<CommandBatch.Envelope> envelopes = new ArrayList<>(message.getEnvelopesCount());
         for (CommandMessages.Envelope envelope : message.getEnvelopesList()) {
             envelopes.add(new CommandBatch.Envelope(
-                    ValueCodec.request(envelope.getRequest()), MetadataCodec.decode(envelope.getCommand())));
+                    IdCodec.request(envelope.getRequest()), MetadataCodec.decode(envelope.getCommand())));
         }
         return new CommandBatch(
                 message.getStampMicros(),

@@ -10,18 +10,18 @@ import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.Difference;
 import io.coffer.metaserver.command.Failures;
 import io.coffer.metaserver.command.Outcome;
-import io.coffer.metaserver.model.InvariantViolation;
-import io.coffer.metaserver.query.BucketQueries;
+import io.coffer.metaserver.query.BucketGroupQueries;
 import io.coffer.metaserver.query.GroupQueries;
 import io.coffer.metaserver.query.MapListener;
 import io.coffer.metaserver.query.NodeVersions;
-import io.coffer.metaserver.query.SystemQueries;
-import io.coffer.metaserver.state.BucketState;
-import io.coffer.metaserver.state.GroupState;
-import io.coffer.metaserver.state.LockClock;
-import io.coffer.metaserver.state.RequestWindow;
+import io.coffer.metaserver.query.SystemGroupQueries;
+import io.coffer.metaserver.rules.BucketGroupRules;
+import io.coffer.metaserver.rules.GroupRules;
+import io.coffer.metaserver.rules.LockClock;
+import io.coffer.metaserver.rules.RequestWindow;
+import io.coffer.metaserver.rules.SystemGroupRules;
+import io.coffer.metaserver.state.InvariantViolation;
 import io.coffer.metaserver.state.Stamp;
-import io.coffer.metaserver.state.SystemState;
 import io.coffer.metaserver.store.AppliedIndex;
 import io.coffer.metaserver.store.GroupKind;
 import io.coffer.metaserver.store.GroupStore;
@@ -47,7 +47,7 @@ public final class GroupMachine implements AutoCloseable {
     private static final String RULES_FAILED = "the rules of the metadata failed on this command";
 
     private final GroupStore store;
-    private final GroupState rules;
+    private final GroupRules rules;
     private final GroupQueries queries;
 
     /** The last tick of the group's clock; the applier's. */
@@ -70,7 +70,7 @@ public final class GroupMachine implements AutoCloseable {
     private volatile ChangesHash changes = ChangesHash.NONE;
     private volatile Optional<Difference> difference = Optional.empty();
 
-    public GroupMachine(GroupStore store, GroupState rules, GroupQueries queries) {
+    public GroupMachine(GroupStore store, GroupRules rules, GroupQueries queries) {
         this.store = store;
         this.rules = rules;
         this.queries = queries;
@@ -99,12 +99,12 @@ public final class GroupMachine implements AutoCloseable {
         return group.isSystem()
                 ? new GroupMachine(
                         GroupStore.open(directory, GroupKind.SYSTEM, resources),
-                        new SystemState(),
-                        new SystemQueries(map, nodes))
+                        new SystemGroupRules(),
+                        new SystemGroupQueries(map, nodes))
                 : new GroupMachine(
                         GroupStore.open(directory, GroupKind.BUCKET, resources),
-                        new BucketState(group),
-                        new BucketQueries());
+                        new BucketGroupRules(group),
+                        new BucketGroupQueries());
     }
 
     /** The same where nobody hears the nodes. */

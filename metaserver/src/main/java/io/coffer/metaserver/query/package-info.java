@@ -1,4 +1,4 @@
-/** Linearizable reads, listing. */
+/** Passes each query to its subject with one snapshot of the rows, and remembers frequent replies. */
 @NullMarked
 package io.coffer.metaserver.query;
 

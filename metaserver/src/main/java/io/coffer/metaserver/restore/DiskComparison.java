@@ -11,18 +11,20 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.ExtentSlice;
-import io.coffer.metaserver.model.Content;
-import io.coffer.metaserver.model.StoredPart;
-import io.coffer.metaserver.model.StoredPiece;
-import io.coffer.metaserver.model.StoredRun;
-import io.coffer.metaserver.model.StoredVersion;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.metaserver.state.cluster.ClusterRows;
+import io.coffer.metaserver.state.content.Content;
+import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.StoredPart;
+import io.coffer.metaserver.state.content.StoredPiece;
+import io.coffer.metaserver.state.content.StoredRun;
+import io.coffer.metaserver.state.object.ObjectRows;
+import io.coffer.metaserver.state.object.StoredVersion;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Snapshot;
 import io.coffer.metaserver.store.Table;
-import io.coffer.metaserver.store.Tables;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -84,14 +86,14 @@ public final class DiskComparison {
         long versions = 0;
         for (GroupId group : metadata.bucketGroups()) {
             try (Snapshot rows = metadata.store(group).snapshot()) {
-                versions += findLost(rows, Tables.OBJECTS, lost) + findLost(rows, Tables.VERSIONS, lost);
+                versions += findLost(rows, ObjectRows.OBJECTS, lost) + findLost(rows, ObjectRows.VERSIONS, lost);
             }
         }
         return versions;
     }
 
     private long findLost(Snapshot rows, Table<StoredVersion> table, Consumer<Lost> lost) throws ChunkException {
-        boolean current = table.equals(Tables.OBJECTS);
+        boolean current = table.equals(ObjectRows.OBJECTS);
         long versions = 0;
         try (Rows<StoredVersion> found = rows.scan(table, new byte[0], null)) {
             for (; found.valid(); found.next()) {
@@ -101,7 +103,7 @@ public final class DiskComparison {
                     byte[] row = found.key();
                     lost.accept(new Lost(
                             metadata.nameOf(Keys.numberOf(row)),
-                            Keys.text(current ? Keys.objectKey(row) : Keys.escapedKey(row), 0),
+                            Keys.text(current ? ObjectRows.objectKey(row) : Keys.escapedKey(row), 0),
                             current ? "" : version.id().toString()));
                 }
             }
@@ -120,7 +122,8 @@ public final class DiskComparison {
                 yield true;
             }
             case Content.Assembly assembly -> {
-                try (Rows<StoredPart> parts = rows.scanPrefix(Tables.PARTS, Keys.assembly(assembly.upload()))) {
+                try (Rows<StoredPart> parts =
+                        rows.scanPrefix(ContentRows.PARTS, ContentRows.assembly(assembly.upload()))) {
                     for (; parts.valid(); parts.next()) {
                         if (!isThere(rows, parts.value().content())) {
                             yield false;
@@ -130,7 +133,7 @@ public final class DiskComparison {
                 yield true;
             }
             case Content.Chain chain -> {
-                try (Rows<StoredPiece> pieces = rows.scanPrefix(Tables.PIECES, Keys.number(chain.id()))) {
+                try (Rows<StoredPiece> pieces = rows.scanPrefix(ContentRows.PIECES, Keys.number(chain.id()))) {
                     for (; pieces.valid() && pieces.value().offset() < chain.length(); pieces.next()) {
                         if (!isThere(rows, pieces.value().content())) {
                             yield false;
@@ -143,7 +146,7 @@ public final class DiskComparison {
     }
 
     private boolean isThere(ExtentSlice slice) throws ChunkException {
-        Volume volume = metadata.system().begin().get(Tables.VOLUMES, Keys.volume(slice.volume()));
+        Volume volume = metadata.system().begin().get(ClusterRows.VOLUMES, ClusterRows.volume(slice.volume()));
         if (volume == null) {
             return false;
         }
@@ -185,6 +188,7 @@ public final class DiskComparison {
 
     private boolean isKnown(ExtentId extent) {
         return metadata.bucketGroups().stream()
-                .anyMatch(group -> metadata.store(group).begin().get(Tables.EXTENTS, Keys.extent(extent)) != null);
+                .anyMatch(group ->
+                        metadata.store(group).begin().get(ContentRows.EXTENTS, ContentRows.extent(extent)) != null);
     }
 }

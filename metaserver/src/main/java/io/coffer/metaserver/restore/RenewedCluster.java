@@ -2,20 +2,21 @@ package io.coffer.metaserver.restore;
 
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.BackupNotes;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketSettings;
-import io.coffer.common.metadata.HeldOrphans;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionSettings;
-import io.coffer.common.metadata.Reply;
-import io.coffer.metaserver.model.Allocators;
-import io.coffer.metaserver.model.StoredBucket;
-import io.coffer.metaserver.model.StoredPartition;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.cluster.BackupNotes;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.StoredBucket;
+import io.coffer.metaserver.state.bucket.StoredPartition;
+import io.coffer.metaserver.state.cluster.Allocators;
+import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Table;
-import io.coffer.metaserver.store.Tables;
 import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -39,32 +40,32 @@ final class RenewedCluster {
 
     /** Returns the partitions that each bucket group should have, by their ids. */
     Map<GroupId, Map<Long, StoredPartition>> renew(BackupNotes notes) {
-        Allocators ids = tx.get(Tables.ALLOCATORS, Tables.ALLOCATORS_ROW);
+        Allocators ids = tx.get(ClusterRows.ALLOCATORS, ClusterRows.ALLOCATORS_ROW);
         Allocators given = ids == null ? Allocators.NONE : ids;
         tx.put(
-                Tables.ALLOCATORS,
-                Tables.ALLOCATORS_ROW,
+                ClusterRows.ALLOCATORS,
+                ClusterRows.ALLOCATORS_ROW,
                 new Allocators(
                         after(given.lastBucket()),
                         after(given.lastPartition()),
                         after(given.lastVolume()),
                         after(given.clusterRevision())));
-        each(Tables.VOLUMES, 'v', (row, volume) -> tx.put(Tables.VOLUMES, row, renewed(volume)));
+        each(ClusterRows.VOLUMES, 'v', (row, volume) -> tx.put(ClusterRows.VOLUMES, row, renewed(volume)));
         each(
-                Tables.DOCUMENTS,
+                ClusterRows.DOCUMENTS,
                 'x',
                 (row, document) -> tx.put(
-                        Tables.DOCUMENTS,
+                        ClusterRows.DOCUMENTS,
                         row,
-                        new Reply.DocumentReply(document.name(), after(document.revision()), document.value())));
+                        new DocumentReply(document.name(), after(document.revision()), document.value())));
         // Chunks from after the backup stay until an operator decides; what he said before the restore was about
         // others.
         put(HeldOrphans.NAME, HeldOrphans.NONE.restoredAt(nowMillis).encode());
         put(BackupNotes.NAME, notes.encode());
         Map<GroupId, Map<Long, StoredPartition>> partitions = new HashMap<>();
-        each(Tables.BUCKETS, 'b', (row, stored) -> {
+        each(BucketRows.BUCKETS, 'b', (row, stored) -> {
             Bucket bucket = renewed(stored.bucket());
-            tx.put(Tables.BUCKETS, row, new StoredBucket(bucket, stored.foldedName()));
+            tx.put(BucketRows.BUCKETS, row, new StoredBucket(bucket, stored.foldedName()));
             for (Partition partition : bucket.partitions()) {
                 partitions
                         .computeIfAbsent(partition.group(), group -> new HashMap<>())
@@ -86,9 +87,9 @@ final class RenewedCluster {
     }
 
     private void put(String name, ByteBuffer value) {
-        Reply.DocumentReply before = tx.get(Tables.DOCUMENTS, Keys.document(name));
+        DocumentReply before = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(name));
         long revision = before == null ? after(0) : before.revision() + 1;
-        tx.put(Tables.DOCUMENTS, Keys.document(name), new Reply.DocumentReply(name, revision, value));
+        tx.put(ClusterRows.DOCUMENTS, ClusterRows.document(name), new DocumentReply(name, revision, value));
     }
 
     /** Rows change only when the scan is over. */
@@ -147,10 +148,10 @@ final class RenewedCluster {
     static void renew(Transaction group, Map<Long, StoredPartition> partitions) {
         partitions.values().forEach(wanted -> {
             byte[] row = Keys.partition(wanted.partition().id());
-            StoredPartition found = group.get(Tables.PARTITIONS, row);
+            StoredPartition found = group.get(BucketRows.PARTITIONS, row);
             // One that is being deleted is as far as it was: whoever goes on with that closes or reopens it.
             group.put(
-                    Tables.PARTITIONS,
+                    BucketRows.PARTITIONS,
                     row,
                     found == null
                             ? new StoredPartition(wanted.bucket(), wanted.partition(), false, 0, wanted.settings())

@@ -4,19 +4,21 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
-import io.coffer.common.metadata.BackupNotes;
-import io.coffer.common.metadata.BucketCommand.PurgePartition;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.cluster.BackupNotes;
+import io.coffer.common.metadata.object.ObjectCommand.PurgePartition;
+import io.coffer.common.metadata.object.PurgedReply;
 import io.coffer.metaserver.consensus.LogPosition;
-import io.coffer.metaserver.model.StoredBucket;
-import io.coffer.metaserver.model.StoredPartition;
-import io.coffer.metaserver.state.BucketState;
+import io.coffer.metaserver.rules.BucketGroupRules;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.StoredBucket;
+import io.coffer.metaserver.state.bucket.StoredPartition;
+import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.store.AppliedIndex;
 import io.coffer.metaserver.store.GroupKind;
 import io.coffer.metaserver.store.GroupStore;
-import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.StoreException;
 import io.coffer.metaserver.store.StoreResources;
@@ -110,7 +112,7 @@ public final class RestoredMetadata implements AutoCloseable {
      */
     public Map<GroupId, LogPosition> renew(ClusterId cluster, BackupNotes notes, long nowMillis) throws IOException {
         try {
-            ClusterId found = system().begin().get(Tables.CLUSTER_ID, Tables.CLUSTER_ID_ROW);
+            ClusterId found = system().begin().get(ClusterRows.CLUSTER_ID, ClusterRows.CLUSTER_ID_ROW);
             if (!cluster.equals(found)) {
                 throw new IOException("the metadata in the backup are of cluster " + found + ", not of " + cluster);
             }
@@ -137,7 +139,7 @@ public final class RestoredMetadata implements AutoCloseable {
     /** Open partitions of buckets that were deleted after the group was copied, and before the system group was. */
     private static List<StoredPartition> unknown(GroupStore store, Map<Long, StoredPartition> expected) {
         List<StoredPartition> unknown = new ArrayList<>();
-        try (Rows<StoredPartition> rows = store.begin().scan(Tables.PARTITIONS, new byte[0], null)) {
+        try (Rows<StoredPartition> rows = store.begin().scan(BucketRows.PARTITIONS, new byte[0], null)) {
             for (; rows.valid(); rows.next()) {
                 StoredPartition found = rows.value();
                 if (!found.closed()
@@ -150,7 +152,7 @@ public final class RestoredMetadata implements AutoCloseable {
     }
 
     private static void purge(GroupId group, GroupStore store, StoredPartition unknown) throws RefusedException {
-        BucketState rules = new BucketState(group);
+        BucketGroupRules rules = new BucketGroupRules(group);
         ByteBuffer after = ByteBuffer.allocate(0);
         do {
             Transaction tx = store.begin();
@@ -162,7 +164,7 @@ public final class RestoredMetadata implements AutoCloseable {
                     new PurgePartition(unknown.bucket(), unknown.partition().id(), after, PURGED_AT_ONCE));
             tx.put(Tables.NUMBERS, Tables.CLOCK, stamp.end());
             store.commit(tx, store.applied());
-            after = ((Reply.PurgedReply) reply).last();
+            after = ((PurgedReply) reply).last();
         } while (after.hasRemaining());
     }
 
@@ -189,8 +191,8 @@ public final class RestoredMetadata implements AutoCloseable {
     /** The bucket's name by its id, as its creator spelled it. */
     String nameOf(long bucket) {
         Transaction tx = system().begin();
-        String folded = tx.get(Tables.BUCKET_INDEX, Keys.bucketById(new BucketId(bucket)));
-        StoredBucket stored = folded == null ? null : tx.get(Tables.BUCKETS, Keys.bucketByName(folded));
+        String folded = tx.get(BucketRows.BUCKET_INDEX, BucketRows.bucketById(new BucketId(bucket)));
+        StoredBucket stored = folded == null ? null : tx.get(BucketRows.BUCKETS, BucketRows.bucketByName(folded));
         return stored == null ? "bucket " + bucket : stored.bucket().name();
     }
 

@@ -1,8 +1,8 @@
 package io.coffer.metaserver.rpc;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.metadata.wire.ClusterCodec;
 import io.coffer.common.rpc.CallerIdentity;
 import io.coffer.common.rpc.PeerIdentity;
 import io.coffer.common.rpc.Removal;
@@ -173,7 +173,8 @@ public final class CallerRights implements ServerInterceptor {
         return switch (command.getCommandCase()) {
             case REGISTER_NODE -> {
                 var node = command.getRegisterNode().getNode();
-                yield is(caller, node.getId()) && node.getRole() == ClusterCodec.encode(caller.role());
+                yield is(caller, node.getId())
+                        && node.getRole() == caller.role().toMessage();
             }
             case REGISTER_DISK ->
                 // Of a gateway for an operator who calls a disk lost.
@@ -204,6 +205,6 @@ public final class CallerRights implements ServerInterceptor {
     }
 
     private static boolean is(PeerIdentity caller, Id128 node) {
-        return caller.node().value().equals(ClusterCodec.uuid(node));
+        return caller.node().value().equals(IdCodec.uuid(node));
     }
 }

@@ -1,8 +1,8 @@
 package io.coffer.metaserver.rpc;
 
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.wire.ClusterCodec;
 import io.coffer.metaserver.background.GroupHost;
 import io.coffer.metaserver.consensus.MemberStatus;
 import io.coffer.metaserver.consensus.Peer;
@@ -48,21 +48,21 @@ public final class GroupsRpc extends GroupsGrpc.GroupsImplBase {
                 .setLeads(status.leads())
                 .setApplied(status.applied() + 1)
                 .setStable(status.stable());
-        status.leader().ifPresent(leader -> m.setLeader(ClusterCodec.encode(leader.value())));
+        status.leader().ifPresent(leader -> m.setLeader(IdCodec.encode(leader.value())));
         status.members().forEach(peer -> m.addMembers(encode(peer)));
-        status.lagging().forEach(node -> m.addLagging(ClusterCodec.encode(node.value())));
+        status.lagging().forEach(node -> m.addLagging(IdCodec.encode(node.value())));
         return m.build();
     }
 
     static MetadataMessages.Peer encode(Peer peer) {
         return MetadataMessages.Peer.newBuilder()
-                .setNode(ClusterCodec.encode(peer.node().value()))
+                .setNode(IdCodec.encode(peer.node().value()))
                 .setAddress(peer.address())
                 .build();
     }
 
     static Peer decode(MetadataMessages.Peer m) {
-        return new Peer(ClusterCodec.node(m.getNode()), m.getAddress());
+        return new Peer(IdCodec.node(m.getNode()), m.getAddress());
     }
 
     @Override
@@ -94,7 +94,7 @@ public final class GroupsRpc extends GroupsGrpc.GroupsImplBase {
     @Override
     public void transfer(TransferRequest message, StreamObserver<Done> out) {
         serve(out, () -> {
-            host.transfer(new GroupId(message.getGroup()), ClusterCodec.node(message.getTo()));
+            host.transfer(new GroupId(message.getGroup()), IdCodec.node(message.getTo()));
             out.onNext(Done.getDefaultInstance());
         });
     }

@@ -1,8 +1,9 @@
 package io.coffer.metaserver.rpc;
 
 import com.google.protobuf.ByteString;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.metadata.wire.ClusterCodec;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.CertificateRequest;
 import io.coffer.common.rpc.Invitation;
@@ -60,7 +61,7 @@ public final class JoinService extends JoinGrpc.JoinImplBase {
                 var status = Failures.toStatus(failure);
                 LOG.warn(
                         "node {} was not let in with token {}: {}",
-                        ClusterCodec.uuid(request.getNode()),
+                        IdCodec.uuid(request.getNode()),
                         request.getTokenId(),
                         status.getStatus().getDescription());
                 answer.onError(status);
@@ -91,8 +92,8 @@ public final class JoinService extends JoinGrpc.JoinImplBase {
         return new Applicant(
                 request.getTokenId(),
                 ByteBuffer.wrap(Invitation.sha256(request.getTokenSecret().toByteArray())),
-                ClusterCodec.decode(request.getRole()),
-                new NodeId(ClusterCodec.uuid(request.getNode())),
+                Node.Role.fromMessage(request.getRole()),
+                new NodeId(IdCodec.uuid(request.getNode())),
                 request.getName(),
                 request.getHostsList(),
                 request.getCertificateRequest().asReadOnlyByteBuffer());

@@ -1,17 +1,18 @@
 package io.coffer.metaserver.rpc;
 
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.Heartbeat;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.cluster.Heartbeat;
+import io.coffer.common.metadata.cluster.TimeReply;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.common.metadata.wire.RpcCodec;
-import io.coffer.common.metadata.wire.ValueCodec;
 import io.coffer.common.trace.Span;
 import io.coffer.common.trace.Work;
 import io.coffer.metaserver.consensus.ConsensusGroup;
@@ -45,7 +46,7 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
     private final Function<GroupId, Optional<ConsensusGroup>> groups;
     private final Executor queries;
     private final MapFeed feed;
-    private final Function<Heartbeat, CompletableFuture<Reply.TimeReply>> heartbeats;
+    private final Function<Heartbeat, CompletableFuture<TimeReply>> heartbeats;
     private final MetadataCalls calls = new MetadataCalls();
     private final Set<ExchangeSession> sessions = ConcurrentHashMap.newKeySet();
     private final AtomicInteger watches = new AtomicInteger();
@@ -61,7 +62,7 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
             Function<GroupId, Optional<ConsensusGroup>> groups,
             Executor queries,
             MapFeed feed,
-            Function<Heartbeat, CompletableFuture<Reply.TimeReply>> heartbeats) {
+            Function<Heartbeat, CompletableFuture<TimeReply>> heartbeats) {
         this.local = local;
         this.groups = groups;
         this.queries = queries;
@@ -86,7 +87,7 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
         if (!message.hasRequest()) {
             throw new IllegalArgumentException("a command without a request id");
         }
-        RequestId request = ValueCodec.request(message.getRequest());
+        RequestId request = IdCodec.request(message.getRequest());
         Command<?> command = MetadataCodec.decode(message.getCommand());
         return local.submit(group, request, command);
     }

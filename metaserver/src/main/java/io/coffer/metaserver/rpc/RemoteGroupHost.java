@@ -1,9 +1,9 @@
 package io.coffer.metaserver.rpc;
 
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.wire.ClusterCodec;
 import io.coffer.metaserver.background.GroupHost;
 import io.coffer.metaserver.consensus.MemberStatus;
 import io.coffer.metaserver.consensus.Peer;
@@ -47,11 +47,11 @@ public final class RemoteGroupHost implements GroupHost {
         return new MemberStatus(
                 new GroupId(m.getGroup()),
                 m.getLeads(),
-                m.hasLeader() ? Optional.of(ClusterCodec.node(m.getLeader())) : Optional.empty(),
+                m.hasLeader() ? Optional.of(IdCodec.node(m.getLeader())) : Optional.empty(),
                 m.getMembersList().stream().map(GroupsRpc::decode).toList(),
                 m.getApplied() - 1,
                 m.getStable(),
-                m.getLaggingList().stream().map(ClusterCodec::node).collect(Collectors.toSet()));
+                m.getLaggingList().stream().map(IdCodec::node).collect(Collectors.toSet()));
     }
 
     @Override
@@ -80,7 +80,7 @@ public final class RemoteGroupHost implements GroupHost {
     public void transfer(GroupId group, NodeId to) throws MetadataUnavailableException {
         TransferRequest request = TransferRequest.newBuilder()
                 .setGroup(group.value())
-                .setTo(ClusterCodec.encode(to.value()))
+                .setTo(IdCodec.encode(to.value()))
                 .build();
         call(Limits.PEER_CALL, stub -> stub.transfer(request));
     }

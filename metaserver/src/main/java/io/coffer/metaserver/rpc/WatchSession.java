@@ -4,7 +4,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.ClusterMapDelta;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.wire.MapUpdates;
 import io.coffer.metaserver.consensus.ConsensusGroup;
 import io.coffer.proto.rpc.MetadataMessages.MapUpdate;
@@ -116,7 +116,7 @@ final class WatchSession implements Runnable {
 
     private static void read(ConsensusGroup group, CompletableFuture<ClusterMap> read) {
         try {
-            read.complete(group.answer(new SystemQuery.GetClusterMap()).map());
+            read.complete(group.answer(new ClusterQuery.GetClusterMap()).map());
         } catch (MetadataUnavailableException | RefusedException | RuntimeException e) {
             read.completeExceptionally(e);
         }

@@ -26,7 +26,7 @@ public final class Stamp {
         return start / MICROS_PER_MILLI;
     }
 
-    /** The moment by which retentions end: see {@link LockClock}. */
+    /** The moment by which retentions end: see {@code LockClock}. */
     public long lockMillis() {
         return lockClock / MICROS_PER_MILLI;
     }

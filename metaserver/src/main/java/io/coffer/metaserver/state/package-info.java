@@ -1,4 +1,4 @@
-/** Deterministic apply: the rules. */
+/** What the deterministic rules of all subjects share: limits and the time of a command; each subject has a package below. */
 @NullMarked
 package io.coffer.metaserver.state;
 

@@ -1,7 +1,6 @@
 package io.coffer.metaserver.store;
 
 import io.coffer.common.id.PartitionId;
-import io.coffer.metaserver.model.StoredPartition;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -14,20 +13,20 @@ final class KnownPartitions {
     /** Past it all are forgotten. One is below a kilobyte. */
     private static final int MAX_KNOWN = 10_000;
 
-    private final ConcurrentHashMap<PartitionId, StoredPartition> rows = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<PartitionId, Object> rows = new ConcurrentHashMap<>();
 
     /**
      * The row of a partition; null when there is none.
      *
      * @param read looks it up in a state that these rows are of
      */
-    @Nullable
-    StoredPartition get(PartitionId id, Function<PartitionId, @Nullable StoredPartition> read) {
-        StoredPartition known = rows.get(id);
+    <V> @Nullable V get(PartitionId id, Function<PartitionId, @Nullable V> read) {
+        @SuppressWarnings("unchecked") // The family has one table, so all rows have one type.
+        V known = (V) rows.get(id);
         if (known != null) {
             return known;
         }
-        StoredPartition row = read.apply(id);
+        V row = read.apply(id);
         if (row != null) {
             if (rows.size() >= MAX_KNOWN) {
                 rows.clear();

@@ -1,16 +1,17 @@
 package io.coffer.metaserver.store;
 
 import io.coffer.common.id.PartitionId;
-import io.coffer.metaserver.model.StoredPartition;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A state of one group's rows. */
 public interface Reader {
     <V> @Nullable V get(Table<V> table, byte[] key);
 
-    /** A row of {@link Tables#PARTITIONS}. */
-    default @Nullable StoredPartition partition(PartitionId id) {
-        return get(Tables.PARTITIONS, Keys.partition(id));
+    /** A row of the one table in {@link Family#PARTITIONS}, whose rows a reader may keep in memory. */
+    default <V> @Nullable V partition(Table<V> table, PartitionId id) {
+        return get(table, Keys.partition(id));
     }
 
     /**
@@ -35,5 +36,16 @@ public interface Reader {
         try (Rows<V> rows = scan(view, from, to)) {
             return rows.valid() ? rows.value() : null;
         }
+    }
+
+    /** The values of all rows whose keys begin with {@code prefix}. */
+    default <V> List<V> all(View<V> view, byte[] prefix) {
+        List<V> values = new ArrayList<>();
+        try (Rows<V> rows = scanPrefix(view, prefix)) {
+            for (; rows.valid(); rows.next()) {
+                values.add(rows.value());
+            }
+        }
+        return values;
     }
 }

@@ -8,8 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /** Rows of one plain value, and remembered outcomes. */
-final class ScalarRows {
-    static final Table.Codec<Long> NUMBER = new Table.Codec<>() {
+public final class ScalarRows {
+    public static final Table.Codec<Long> NUMBER = new Table.Codec<>() {
         @Override
         public byte[] encode(Long value) {
             return Keys.number(value);
@@ -21,7 +21,7 @@ final class ScalarRows {
         }
     };
 
-    static final Table.Codec<String> TEXT = new Table.Codec<>() {
+    public static final Table.Codec<String> TEXT = new Table.Codec<>() {
         @Override
         public byte[] encode(String value) {
             return Keys.utf8(value);
@@ -33,7 +33,7 @@ final class ScalarRows {
         }
     };
 
-    static final Table.Codec<ByteBuffer> BYTES = new Table.Codec<>() {
+    public static final Table.Codec<ByteBuffer> BYTES = new Table.Codec<>() {
         @Override
         public byte[] encode(ByteBuffer value) {
             byte[] bytes = new byte[value.remaining()];
@@ -47,7 +47,7 @@ final class ScalarRows {
         }
     };
 
-    static final Table.Codec<Boolean> PRESENT = new Table.Codec<>() {
+    public static final Table.Codec<Boolean> PRESENT = new Table.Codec<>() {
         @Override
         public byte[] encode(Boolean value) {
             return new byte[0];

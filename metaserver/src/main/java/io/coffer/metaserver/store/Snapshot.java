@@ -1,7 +1,6 @@
 package io.coffer.metaserver.store;
 
 import io.coffer.common.id.PartitionId;
-import io.coffer.metaserver.model.StoredPartition;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
@@ -36,8 +35,10 @@ public final class Snapshot implements Reader, AutoCloseable {
     }
 
     @Override
-    public @Nullable StoredPartition partition(PartitionId id) {
-        return partitions == null ? Reader.super.partition(id) : partitions.get(id, Reader.super::partition);
+    public <V> @Nullable V partition(Table<V> table, PartitionId id) {
+        return partitions == null
+                ? Reader.super.partition(table, id)
+                : partitions.get(id, missing -> Reader.super.partition(table, missing));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.coffer.metaserver.store;
 
 import io.coffer.common.id.PartitionId;
-import io.coffer.metaserver.model.StoredPartition;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -94,9 +93,11 @@ public final class Transaction implements Reader {
     }
 
     @Override
-    public @Nullable StoredPartition partition(PartitionId id) {
+    public <V> @Nullable V partition(Table<V> table, PartitionId id) {
         KnownPartitions stored = touches(Family.PARTITIONS) ? null : store.partitions();
-        return stored == null ? Reader.super.partition(id) : stored.get(id, Reader.super::partition);
+        return stored == null
+                ? Reader.super.partition(table, id)
+                : stored.get(id, missing -> Reader.super.partition(table, missing));
     }
 
     public <V> void put(Table<V> table, byte[] key, V value) {

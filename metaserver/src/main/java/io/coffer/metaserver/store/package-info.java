@@ -1,4 +1,4 @@
-/** The only user of RocksDB here: column families, codecs, one atomic batch. */
+/** The only user of RocksDB here: column families, typed tables, one atomic batch. */
 @NullMarked
 package io.coffer.metaserver.store;
 

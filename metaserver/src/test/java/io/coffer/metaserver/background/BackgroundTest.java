@@ -7,9 +7,9 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.ExtentSlice;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemCommand.UpdateVolume;
+import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.cluster.VolumeCommand.UpdateVolume;
+import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
@@ -71,7 +71,7 @@ final class BackgroundTest {
                 LifecyclePace.DEFAULT)) {
             try {
                 await().until(() -> hangs.getCount() == 0);
-                metadata.tell(new SystemCommand.ReportDisk(Topology.disk(20), Disk.State.FAILED, 1000, 900, 0));
+                metadata.tell(new NodeCommand.ReportDisk(Topology.disk(20), Disk.State.FAILED, 1000, 900, 0));
                 await().until(() -> !metadata.calls(UpdateVolume.class).isEmpty());
             } finally {
                 end.countDown();

@@ -6,13 +6,13 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketSetting;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionSettings;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.Versioning;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -82,7 +82,8 @@ final class BucketFinisherTest {
     void aDeletionThatWasLeftIsFinished() throws Exception {
         metadata.tell(
                 ONE,
-                new BucketCommand.ClosePartition(bucket(Bucket.State.DELETING).id(), LOW.id()));
+                new PartitionCommand.ClosePartition(
+                        bucket(Bucket.State.DELETING).id(), LOW.id()));
         lookTwice();
         assertThat(cluster.buckets()).isEmpty();
         assertThat(cluster.isOpen(HIGH)).isFalse();
@@ -92,7 +93,8 @@ final class BucketFinisherTest {
     void aDeletionOfABucketWithSomethingInItIsTakenBack() throws Exception {
         bucket(Bucket.State.DELETING);
         // The gateway had closed the second partition when it was killed.
-        metadata.tell(TWO, new BucketCommand.ClosePartition(metadata.bucket("b").id(), HIGH.id()));
+        metadata.tell(
+                TWO, new PartitionCommand.ClosePartition(metadata.bucket("b").id(), HIGH.id()));
         metadata.given().object(metadata.bucket("b"), "a", 1);
         lookTwice();
         assertThat(metadata.bucket("b").state()).isEqualTo(Bucket.State.ACTIVE);
@@ -116,7 +118,7 @@ final class BucketFinisherTest {
                     "",
                     List.of());
             metadata.given().bucket(other);
-            metadata.tell(new SystemCommand.BeginPurge(other.id()));
+            metadata.tell(new BucketCommand.BeginPurge(other.id()));
         }
         lookTwice();
         assertThat(metadata.bucket("b").state()).isEqualTo(Bucket.State.DELETING);
@@ -125,10 +127,10 @@ final class BucketFinisherTest {
     @Test
     void settingsThatNotEveryPartitionHasAreToldToAll() throws Exception {
         BucketId id = bucket(Bucket.State.ACTIVE).id();
-        metadata.tell(new SystemCommand.SetBucketSetting(id, new BucketSetting.Versions(Versioning.ENABLED)));
+        metadata.tell(new BucketCommand.SetBucketSetting(id, new BucketSetting.Versions(Versioning.ENABLED)));
         PartitionSettings told = metadata.bucket("b").settings().partition();
         // The gateway was killed behind the first partition.
-        metadata.tell(ONE, new BucketCommand.ApplySettings(id, LOW.id(), told));
+        metadata.tell(ONE, new PartitionCommand.ApplySettings(id, LOW.id(), told));
         lookTwice();
         assertThat(metadata.partition(LOW).orElseThrow().settings()).isEqualTo(told);
         assertThat(metadata.partition(HIGH).orElseThrow().settings()).isEqualTo(told);

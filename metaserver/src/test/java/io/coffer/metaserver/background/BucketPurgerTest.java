@@ -6,22 +6,23 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.BucketSetting;
-import io.coffer.common.metadata.BucketSettings;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.ObjectLock;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionRef;
-import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.Purge;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
-import io.coffer.common.metadata.VersionLock;
-import io.coffer.common.metadata.Versioning;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.bucket.GetUsage;
+import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.Purge;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -64,7 +65,7 @@ final class BucketPurgerTest {
         metadata.given().bucket(bucket);
         put("a", 500, VersionLock.NONE);
         put("x", 300, VersionLock.NONE);
-        metadata.tell(new SystemCommand.BeginPurge(BUCKET));
+        metadata.tell(new BucketCommand.BeginPurge(BUCKET));
     }
 
     /** Objects of ten bytes each. */
@@ -80,7 +81,7 @@ final class BucketPurgerTest {
     }
 
     private List<Purge> purges() {
-        return metadata.ask(new SystemQuery.ListPurges()).purges();
+        return metadata.ask(new BucketQuery.ListPurges()).purges();
     }
 
     private BucketPurger purger() {
@@ -101,8 +102,8 @@ final class BucketPurgerTest {
         assertThat(cluster.buckets()).isEmpty();
         assertThat(purges()).isEmpty();
         assertThat(metadata.commands().stream()
-                        .filter(BucketCommand.PurgePartition.class::isInstance)
-                        .map(BucketCommand.PurgePartition.class::cast))
+                        .filter(ObjectCommand.PurgePartition.class::isInstance)
+                        .map(ObjectCommand.PurgePartition.class::cast))
                 .allMatch(purge -> purge.maxVersions() == Limits.PURGED_PER_STEP);
     }
 
@@ -127,7 +128,7 @@ final class BucketPurgerTest {
         put("b", 1, HELD);
         BucketPurger first = purger();
         first.run();
-        assertThat(metadata.commands()).noneMatch(SystemCommand.NotePurge.class::isInstance);
+        assertThat(metadata.commands()).noneMatch(BucketCommand.NotePurge.class::isInstance);
         time.advance(Limits.PURGE_NOTED_EVERY);
         first.run();
         assertThat(purges().getFirst().versions()).isEqualTo(200);
@@ -161,8 +162,8 @@ final class BucketPurgerTest {
                 assertThat(cluster.isOpen(LOW)).isTrue();
             }
             // A closed partition answers no query.
-            metadata.tell(ONE, new BucketCommand.ReopenPartition(BUCKET, LOW.id()));
-            assertThat(metadata.ask(ONE, new BucketQuery.GetUsage(new PartitionRef(BUCKET, LOW.id(), 1)))
+            metadata.tell(ONE, new PartitionCommand.ReopenPartition(BUCKET, LOW.id()));
+            assertThat(metadata.ask(ONE, new GetUsage(new PartitionRef(BUCKET, LOW.id(), 1)))
                             .versions())
                     .as("only what is locked is left")
                     .isEqualTo(failing % 3);

@@ -13,9 +13,9 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemCommand.ReportDisk;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
+import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -60,9 +60,9 @@ final class ClusterBootstrapTest {
         ClusterBootstrap.Ready ready = bootstrap.run(CLUSTER, NODE, disks, policy);
         for (Volume volume : ready.map().volumes().values()) {
             for (int index = 0; index < volume.members().size(); index++) {
-                long marks = metadata.ask(new SystemQuery.GetMemberMarks(volume.id(), index))
+                long marks = metadata.ask(new ClusterQuery.GetMemberMarks(volume.id(), index))
                         .marks();
-                metadata.tell(new SystemCommand.MemberCaughtUp(volume.id(), index, volume.epoch(), marks, 7));
+                metadata.tell(new VolumeCommand.MemberCaughtUp(volume.id(), index, volume.epoch(), marks, 7));
             }
         }
         return ready;
@@ -71,7 +71,7 @@ final class ClusterBootstrapTest {
     @Test
     void theFirstStartMakesEverything() throws Exception {
         ClusterBootstrap.Ready ready = bootstrap.run(CLUSTER, NODE, disks(1), "replica-1");
-        assertThat(metadata.ask(new SystemQuery.GetClusterId()).cluster()).isEqualTo(CLUSTER);
+        assertThat(metadata.ask(new ClusterQuery.GetClusterId()).cluster()).isEqualTo(CLUSTER);
         assertThat(ready.root().root()).isTrue();
         assertThat(ready.root().canonicalId()).matches("[0-9a-f]{64}");
         assertThat(ready.map().nodes()).containsValue(NODE);

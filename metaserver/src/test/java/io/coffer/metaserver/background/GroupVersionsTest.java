@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.SystemCommand;
+import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.util.List;
@@ -27,7 +27,7 @@ final class GroupVersionsTest {
     void eachGroupIsToldByItsLeader() throws Exception {
         step.run();
         assertThat(metadata.commands()).isEmpty();
-        metadata.tell(new SystemCommand.RaiseClusterVersion(2));
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(2));
         cluster.leads = FIRST::equals;
         step.run();
         assertThat(List.of(FIRST, SECOND)).map(metadata::version).containsExactly(2, 1);
@@ -43,7 +43,7 @@ final class GroupVersionsTest {
     void onlyANewClusterBeginsWithTheNewestVersion() throws Exception {
         GroupVersions.begin(cluster.calls(), KnownVersions.UNTOLD);
         assertThat(metadata.version(GroupId.SYSTEM)).isEqualTo(1);
-        metadata.tell(new SystemCommand.InitializeCluster(new ClusterId(new UUID(1, 1))));
+        metadata.tell(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(1, 1))));
         GroupVersions.begin(cluster.calls(), KnownVersions.OWN);
         assertThat(metadata.version(GroupId.SYSTEM)).as("of one from before").isEqualTo(1);
         cluster.loseMetadata();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.metadata.Heartbeat;
+import io.coffer.common.metadata.cluster.Heartbeat;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.ManualTime;
 import java.time.Duration;

@@ -2,18 +2,19 @@ package io.coffer.metaserver.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.lifecycle.LifecycleCodec;
 import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.lifecycle.LifecycleFilter;
 import io.coffer.common.lifecycle.LifecycleRule;
 import io.coffer.common.lifecycle.LifecycleRules;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.DocumentKind;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionRef;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
-import io.coffer.common.metadata.wire.LifecycleCodec;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.GetUsage;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.memory.LedGroups;
@@ -52,11 +53,11 @@ final class LifecycleEngineTest {
     }
 
     private void store(ByteBuffer document) {
-        metadata.tell(new SystemCommand.SetBucketDocument(bucket.id(), DocumentKind.LIFECYCLE, document));
+        metadata.tell(new BucketCommand.SetBucketDocument(bucket.id(), DocumentKind.LIFECYCLE, document));
     }
 
     private int pages() {
-        return metadata.calls(BucketQuery.ListVersions.class).size();
+        return metadata.calls(ObjectQuery.ListVersions.class).size();
     }
 
     private static ByteBuffer rules(int days) {
@@ -75,7 +76,7 @@ final class LifecycleEngineTest {
     private long objects() {
         return metadata.ask(
                         partition.group(),
-                        new BucketQuery.GetUsage(new PartitionRef(bucket.id(), partition.id(), partition.epoch())))
+                        new GetUsage(new PartitionRef(bucket.id(), partition.id(), partition.epoch())))
                 .objects();
     }
 
@@ -173,6 +174,6 @@ final class LifecycleEngineTest {
         runAll();
         runAll();
         assertThat(objects()).isEqualTo(1);
-        assertThat(metadata.calls(SystemQuery.GetBucketDocument.class)).hasSize(1);
+        assertThat(metadata.calls(BucketQuery.GetBucketDocument.class)).hasSize(1);
     }
 }

@@ -2,8 +2,8 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.lifecycle.LifecycleRule;
 import io.coffer.common.lifecycle.LifecycleRule.Expiration;
-import io.coffer.common.metadata.ObjectVersion;
-import io.coffer.common.metadata.Upload;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.upload.Upload;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;

@@ -3,36 +3,39 @@ package io.coffer.metaserver.background;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.id.UploadId;
+import io.coffer.common.lifecycle.LifecycleCodec;
 import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.lifecycle.LifecycleFilter;
 import io.coffer.common.lifecycle.LifecycleRule;
 import io.coffer.common.lifecycle.LifecycleRule.Expiration;
 import io.coffer.common.lifecycle.LifecycleRule.Noncurrent;
 import io.coffer.common.lifecycle.LifecycleRules;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.BucketSettings;
-import io.coffer.common.metadata.DocumentKind;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.ObjectLock;
-import io.coffer.common.metadata.ObjectVersion;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionSettings;
-import io.coffer.common.metadata.Payload;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.RetentionMode;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.Upload;
-import io.coffer.common.metadata.VersionChange;
-import io.coffer.common.metadata.VersionLock;
-import io.coffer.common.metadata.VersionSelector;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
-import io.coffer.common.metadata.wire.LifecycleCodec;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.VersionChange;
+import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.upload.Upload;
+import io.coffer.common.metadata.upload.UploadCommand;
+import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.memory.LedGroups;
@@ -123,7 +126,7 @@ final class LifecycleSim {
             settingsRevision++;
             metadata.attempt(
                     TestGroup.GROUP,
-                    new BucketCommand.ApplySettings(
+                    new PartitionCommand.ApplySettings(
                             TestGroup.BUCKET,
                             TestGroup.PARTITION.partition(),
                             new PartitionSettings(
@@ -224,13 +227,13 @@ final class LifecycleSim {
         private List<ObjectVersion> versions() throws RefusedException {
             return items(metadata.ask(
                             TestGroup.GROUP,
-                            new BucketQuery.ListVersions(TestGroup.PARTITION, "", "", "", null, 1000, true, null))
+                            new ObjectQuery.ListVersions(TestGroup.PARTITION, "", "", "", null, 1000, true, null))
                     .entries());
         }
 
         private List<Upload> uploads() throws RefusedException {
             return items(metadata.ask(
-                            TestGroup.GROUP, new BucketQuery.ListUploads(TestGroup.PARTITION, "", "", "", null, 1000))
+                            TestGroup.GROUP, new UploadQuery.ListUploads(TestGroup.PARTITION, "", "", "", null, 1000))
                     .entries());
         }
 
@@ -294,7 +297,7 @@ final class LifecycleSim {
                     : VersionLock.NONE;
             metadata.attempt(
                     TestGroup.GROUP,
-                    new BucketCommand.PutObject(
+                    new ObjectCommand.PutObject(
                             TestGroup.PARTITION,
                             key(),
                             TestGroup.OWNER,
@@ -326,7 +329,7 @@ final class LifecycleSim {
             if (version != null) {
                 metadata.attempt(
                         TestGroup.GROUP,
-                        new BucketCommand.ChangeVersion(
+                        new ObjectCommand.ChangeVersion(
                                 TestGroup.PARTITION,
                                 version.key(),
                                 new VersionSelector.Exact(version.version()),
@@ -339,12 +342,12 @@ final class LifecycleSim {
             if (!all.isEmpty() && random.nextBoolean()) {
                 Upload upload = all.get(random.nextInt(all.size()));
                 metadata.attempt(
-                        TestGroup.GROUP, new BucketCommand.AbortUpload(TestGroup.PARTITION, upload.key(), upload.id()));
+                        TestGroup.GROUP, new UploadCommand.AbortUpload(TestGroup.PARTITION, upload.key(), upload.id()));
             } else {
                 UploadId id = UploadId.create(time.millis(), random);
                 metadata.attempt(
                         TestGroup.GROUP,
-                        new BucketCommand.CreateUpload(
+                        new UploadCommand.CreateUpload(
                                 TestGroup.PARTITION,
                                 key(),
                                 id,
@@ -362,7 +365,7 @@ final class LifecycleSim {
                 changed.add(rule("r" + i));
             }
             rules = List.copyOf(changed);
-            metadata.tell(new SystemCommand.SetBucketDocument(
+            metadata.tell(new BucketCommand.SetBucketDocument(
                     TestGroup.BUCKET,
                     DocumentKind.LIFECYCLE,
                     rules.isEmpty() ? null : LifecycleCodec.encode(new LifecycleRules(rules, false))));

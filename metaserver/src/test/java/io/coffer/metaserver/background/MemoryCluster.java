@@ -19,13 +19,13 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.ExtentSlice;
-import io.coffer.common.metadata.HeldOrphans;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.account.AccountCommand;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.LedGroups;
@@ -86,7 +86,8 @@ final class MemoryCluster implements ChunkStores, AutoCloseable {
 
     /** Makes the root account, as the first start does. */
     void found() {
-        metadata.tell(new SystemCommand.CreateAccount(new AccountId("000000000001"), "0".repeat(64), "root", "", true));
+        metadata.tell(
+                new AccountCommand.CreateAccount(new AccountId("000000000001"), "0".repeat(64), "root", "", true));
     }
 
     /** All groups are empty from now on. */
@@ -102,7 +103,7 @@ final class MemoryCluster implements ChunkStores, AutoCloseable {
     }
 
     List<Bucket> buckets() {
-        return metadata.ask(new SystemQuery.ListBuckets(null, "", "", "", 1000)).buckets();
+        return metadata.ask(new BucketQuery.ListBuckets(null, "", "", "", 1000)).buckets();
     }
 
     boolean isOpen(Partition partition) {
@@ -111,7 +112,7 @@ final class MemoryCluster implements ChunkStores, AutoCloseable {
 
     /** The extents of a group that wait to be reclaimed, now or later. */
     List<ExtentId> released(GroupId group) {
-        return metadata.ask(group, new BucketQuery.DueExtents(Long.MAX_VALUE, 10_000)).extents().stream()
+        return metadata.ask(group, new ReclaimQuery.DueExtents(Long.MAX_VALUE, 10_000)).extents().stream()
                 .map(ExtentSlice::extent)
                 .toList();
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.metadata.Heartbeat;
-import io.coffer.common.metadata.SystemCommand.SetNodeState;
+import io.coffer.common.metadata.cluster.Heartbeat;
+import io.coffer.common.metadata.cluster.NodeCommand.SetNodeState;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.memory.MemoryMetadata;

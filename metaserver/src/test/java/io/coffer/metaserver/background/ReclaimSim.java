@@ -10,15 +10,15 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.ExtentSlice;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.Payload;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.time.ManualTime;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.machine.TestGroup;
@@ -102,7 +102,7 @@ final class ReclaimSim {
             for (GroupId group : cluster.groups.all()) {
                 metadata.tell(
                         group,
-                        new BucketCommand.OpenPartition(
+                        new PartitionCommand.OpenPartition(
                                 TestGroup.BUCKET, new Partition(TestGroup.PARTITION.partition(), "", "", group, 1)));
             }
             cluster.diskCallFails = () -> random.nextDouble() < faultRate;

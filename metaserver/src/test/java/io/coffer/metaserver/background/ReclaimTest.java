@@ -12,13 +12,13 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketCommand.ForgetExtents;
-import io.coffer.common.metadata.ExtentSlice;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.reclaim.ReclaimCommand.ForgetExtents;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -215,7 +215,7 @@ final class ReclaimTest {
     void partsAreReleasedWhileThereAreAny() throws Exception {
         PartReleaser releaser = new PartReleaser(cluster.calls(), cluster.groups);
         Partition partition = new Partition(TestGroup.PARTITION.partition(), "", "", TWO, 1);
-        metadata.tell(TWO, new BucketCommand.OpenPartition(TestGroup.BUCKET, partition));
+        metadata.tell(TWO, new PartitionCommand.OpenPartition(TestGroup.BUCKET, partition));
         for (int i = 0; i <= Limits.RELEASED_PER_STEP; i++) {
             Payload content = new Payload.Extents(List.of(new ExtentSlice(written(), VOLUME.id(), TWO, 1, 0, 1)));
             metadata.tell(TWO, TestGroup.put("k", 1, content, WriteCondition.NONE, Versioning.UNVERSIONED));

@@ -2,6 +2,7 @@ package io.coffer.metaserver.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.codec.Messages;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.RequestId;
@@ -9,8 +10,8 @@ import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand.ActivateBucket;
-import io.coffer.common.metadata.SystemCommand.CreateAccessKey;
+import io.coffer.common.metadata.account.AccountCommand.CreateAccessKey;
+import io.coffer.common.metadata.bucket.BucketCommand.ActivateBucket;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.proto.metadata.CommandMessages.CommandBatch;
 import java.nio.ByteBuffer;
@@ -37,7 +38,7 @@ final class CommandBatcherTest {
     private long next;
 
     private final Proposer proposer = bytes -> {
-        Proposed proposed = new Proposed(MetadataCodec.parse(CommandBatch.parser(), bytes), new CompletableFuture<>());
+        Proposed proposed = new Proposed(Messages.parse(CommandBatch.parser(), bytes), new CompletableFuture<>());
         proposals.add(proposed);
         return proposed.outcomes();
     };

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.SystemCommand;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.proto.metadata.CommandMessages;
 import io.coffer.proto.metadata.RowMessages;
@@ -225,12 +225,12 @@ class InUseFromTest {
 
     @Test
     void aCommandNeedsWhatItselfAndItsFieldsNeed() {
-        assertThat(InUseFrom.of(new SystemCommand.DeleteToken("t"))).isEqualTo(1);
-        assertThat(InUseFrom.of(new BucketCommand.RaiseGroupVersion(1))).isEqualTo(2);
+        assertThat(InUseFrom.of(new ClusterCommand.DeleteToken("t"))).isEqualTo(1);
+        assertThat(InUseFrom.of(new RaiseGroupVersion(1))).isEqualTo(2);
         Map<String, Integer> fields = Map.of("coffer.metadata.DeleteToken.id", 3);
-        assertThat(InUseFrom.of(MetadataCodec.encode(new SystemCommand.DeleteToken("t")), fields))
+        assertThat(InUseFrom.of(MetadataCodec.encode(new ClusterCommand.DeleteToken("t")), fields))
                 .isEqualTo(3);
-        assertThat(InUseFrom.of(MetadataCodec.encode(new SystemCommand.DeleteToken("")), fields))
+        assertThat(InUseFrom.of(MetadataCodec.encode(new ClusterCommand.DeleteToken("")), fields))
                 .as("it isn't used")
                 .isEqualTo(1);
     }

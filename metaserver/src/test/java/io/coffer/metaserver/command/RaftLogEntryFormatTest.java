@@ -11,26 +11,33 @@ import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketSetting;
-import io.coffer.common.metadata.BucketSettings;
-import io.coffer.common.metadata.ClientToken;
-import io.coffer.common.metadata.DocumentKind;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.ObjectCondition;
-import io.coffer.common.metadata.ObjectLock;
-import io.coffer.common.metadata.ObjectOwnership;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionRef;
-import io.coffer.common.metadata.PartitionSettings;
-import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.PublicAccessBlock;
-import io.coffer.common.metadata.RetentionMode;
-import io.coffer.common.metadata.StoredChecksum;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.VersionSelector;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
+import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.object.ClientToken;
+import io.coffer.common.metadata.object.ComposeSource;
+import io.coffer.common.metadata.object.DeleteTarget;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectCondition;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.upload.PartName;
+import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.proto.metadata.CommandMessages;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -55,7 +62,7 @@ class RaftLogEntryFormatTest {
                 List.of(
                         new CommandBatch.Envelope(
                                 new RequestId(1, 2),
-                                new BucketCommand.PutObject(
+                                new ObjectCommand.PutObject(
                                         PARTITION,
                                         "a/b",
                                         OWNER,
@@ -69,9 +76,9 @@ class RaftLogEntryFormatTest {
                                         Versioning.ENABLED)),
                         new CommandBatch.Envelope(
                                 new RequestId(3, 4),
-                                new BucketCommand.DeleteObjects(
+                                new ObjectCommand.DeleteObjects(
                                         PARTITION,
-                                        List.of(new BucketCommand.DeleteTarget(
+                                        List.of(new DeleteTarget(
                                                 "k",
                                                 new VersionSelector.Exact(new VersionId(9)),
                                                 WriteCondition.NONE,
@@ -82,18 +89,18 @@ class RaftLogEntryFormatTest {
                                         OWNER)),
                         new CommandBatch.Envelope(
                                 new RequestId(5, 6),
-                                new BucketCommand.CompleteUpload(
+                                new UploadCommand.CompleteUpload(
                                         PARTITION,
                                         "k",
                                         new UploadId(7, 8),
-                                        List.of(new BucketCommand.PartName(1, "e", null)),
+                                        List.of(new PartName(1, "e", null)),
                                         -1,
                                         null,
                                         WriteCondition.NONE,
                                         Versioning.UNVERSIONED)),
                         new CommandBatch.Envelope(
                                 new RequestId(9, 10),
-                                new SystemCommand.CreateBucket(
+                                new BucketCommand.CreateBucket(
                                         "B", "b", OWNER, "us-east-1", "", Versioning.UNVERSIONED))));
     }
 
@@ -125,12 +132,12 @@ class RaftLogEntryFormatTest {
                 0,
                 List.of(new CommandBatch.Envelope(
                         new RequestId(1, 2),
-                        new BucketCommand.DeleteObjects(
+                        new ObjectCommand.DeleteObjects(
                                 PARTITION,
                                 List.of(
-                                        BucketCommand.DeleteTarget.newest("k", new VersionId(9)),
-                                        BucketCommand.DeleteTarget.onlyNewest("k", new VersionId(9)),
-                                        BucketCommand.DeleteTarget.notNewest("k", new VersionId(9))),
+                                        DeleteTarget.newest("k", new VersionId(9)),
+                                        DeleteTarget.onlyNewest("k", new VersionId(9)),
+                                        DeleteTarget.notNewest("k", new VersionId(9))),
                                 Versioning.ENABLED,
                                 OWNER))));
     }
@@ -182,8 +189,8 @@ class RaftLogEntryFormatTest {
                 1,
                 0,
                 List.of(
-                        new CommandBatch.Envelope(new RequestId(1, 2), new SystemCommand.RaiseClusterVersion(2)),
-                        new CommandBatch.Envelope(new RequestId(1, 2), new BucketCommand.RaiseGroupVersion(2))));
+                        new CommandBatch.Envelope(new RequestId(1, 2), new ClusterCommand.RaiseClusterVersion(2)),
+                        new CommandBatch.Envelope(new RequestId(1, 2), new RaiseGroupVersion(2))));
         String golden = "0801121b0a120901000000000000001102000000000000001205e203020802"
                 + "121b0a120901000000000000001102000000000000001205e208020802";
         assertThat(HEX.formatHex(CommandBatchCodec.encode(batch).array())).isEqualTo(golden);
@@ -201,32 +208,32 @@ class RaftLogEntryFormatTest {
                 1,
                 0,
                 Stream.of(
-                                new SystemCommand.CreateBucket(
+                                new BucketCommand.CreateBucket(
                                         "b",
                                         "b",
                                         OWNER,
                                         "r",
                                         "",
                                         BucketSettings.UNSET.with(new BucketSetting.OwnershipControls(null))),
-                                new SystemCommand.SetBucketSetting(
+                                new BucketCommand.SetBucketSetting(
                                         bucket, new BucketSetting.Versions(Versioning.SUSPENDED)),
-                                new SystemCommand.SetBucketSetting(bucket, new BucketSetting.Locks(locked.lock())),
-                                new SystemCommand.SetBucketSetting(
+                                new BucketCommand.SetBucketSetting(bucket, new BucketSetting.Locks(locked.lock())),
+                                new BucketCommand.SetBucketSetting(
                                         bucket,
                                         new BucketSetting.OwnershipControls(ObjectOwnership.BUCKET_OWNER_ENFORCED)),
-                                new SystemCommand.SetBucketSetting(
+                                new BucketCommand.SetBucketSetting(
                                         bucket,
                                         new BucketSetting.PublicAccess(
                                                 new PublicAccessBlock(true, true, false, false))),
-                                new SystemCommand.SetBucketSetting(bucket, new BucketSetting.PublicAccess(null)),
-                                new SystemCommand.SetBucketSetting(bucket, new BucketSetting.AccelerationSuspended()),
-                                new SystemCommand.SetBucketDocument(
+                                new BucketCommand.SetBucketSetting(bucket, new BucketSetting.PublicAccess(null)),
+                                new BucketCommand.SetBucketSetting(bucket, new BucketSetting.AccelerationSuspended()),
+                                new BucketCommand.SetBucketDocument(
                                         bucket, DocumentKind.CORS, ByteBuffer.wrap(new byte[] {1})),
-                                new SystemCommand.SetBucketDocument(bucket, DocumentKind.LIFECYCLE, null),
-                                new SystemCommand.NoteSettingsApplied(bucket, 2),
-                                new BucketCommand.OpenPartition(
+                                new BucketCommand.SetBucketDocument(bucket, DocumentKind.LIFECYCLE, null),
+                                new BucketCommand.NoteSettingsApplied(bucket, 2),
+                                new PartitionCommand.OpenPartition(
                                         bucket, new Partition(new PartitionId(3), "", "", new GroupId(1), 1), locked),
-                                new BucketCommand.ApplySettings(bucket, new PartitionId(3), locked))
+                                new PartitionCommand.ApplySettings(bucket, new PartitionId(3), locked))
                         .map(command -> new CommandBatch.Envelope(new RequestId(1, 2), command))
                         .toList());
     }
@@ -260,7 +267,7 @@ class RaftLogEntryFormatTest {
                 1,
                 0,
                 Stream.of(
-                                new BucketCommand.AppendObject(
+                                new ObjectCommand.AppendObject(
                                         PARTITION,
                                         "k",
                                         OWNER,
@@ -274,20 +281,19 @@ class RaftLogEntryFormatTest {
                                         WriteCondition.NONE,
                                         Versioning.SUSPENDED,
                                         0),
-                                new BucketCommand.ComposeObject(
+                                new ObjectCommand.ComposeObject(
                                         PARTITION,
                                         "k",
                                         OWNER,
                                         List.of(
-                                                new BucketCommand.ComposeSource("a", VersionSelector.LATEST, ""),
-                                                new BucketCommand.ComposeSource(
-                                                        "b", new VersionSelector.Exact(version), "e")),
+                                                new ComposeSource("a", VersionSelector.LATEST, ""),
+                                                new ComposeSource("b", new VersionSelector.Exact(version), "e")),
                                         ObjectAttributes.EMPTY,
                                         WriteCondition.NONE,
                                         Versioning.ENABLED),
-                                new BucketCommand.RenameObject(
+                                new ObjectCommand.RenameObject(
                                         PARTITION, "j", version, source, "k", target, Versioning.ENABLED, OWNER, token),
-                                new BucketCommand.RenameObject(
+                                new ObjectCommand.RenameObject(
                                         PARTITION,
                                         "j",
                                         null,
@@ -297,10 +303,10 @@ class RaftLogEntryFormatTest {
                                         Versioning.UNVERSIONED,
                                         OWNER,
                                         null),
-                                new BucketCommand.PurgePartition(
+                                new ObjectCommand.PurgePartition(
                                         bucket, new PartitionId(3), ByteBuffer.wrap(new byte[] {1, 2}), 200),
-                                new SystemCommand.BeginPurge(bucket),
-                                new SystemCommand.NotePurge(bucket, 1, 2, 3, true))
+                                new BucketCommand.BeginPurge(bucket),
+                                new BucketCommand.NotePurge(bucket, 1, 2, 3, true))
                         .map(command -> new CommandBatch.Envelope(new RequestId(1, 2), command))
                         .toList());
     }

@@ -3,6 +3,7 @@ package io.coffer.metaserver.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ClusterId;
@@ -11,18 +12,17 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.metadata.BucketCommand.PutObject;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.BucketQuery.GetObject;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.PartitionRef;
-import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.VersionSelector;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand.PutObject;
+import io.coffer.common.metadata.object.ObjectQuery.GetObject;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.wire.MetadataCodec;
-import io.coffer.common.metadata.wire.ValueCodec;
 import io.coffer.metaserver.command.Outcome;
 import io.coffer.proto.metadata.CommandMessages.CommandBatch;
 import io.coffer.proto.metadata.CommandMessages.Envelope;
@@ -83,8 +83,7 @@ final class Groups {
 
     static String get(ConsensusGroup group, String key) throws Exception {
         group.readable().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        Reply.ObjectReply reply =
-                group.answer(new GetObject(partition(), key, VersionSelector.LATEST, BucketQuery.Window.NONE));
+        ObjectReply reply = group.answer(new GetObject(partition(), key, VersionSelector.LATEST, Window.NONE));
         return reply.version().etag();
     }
 
@@ -108,7 +107,7 @@ final class Groups {
                 Versioning.UNVERSIONED);
         return ByteBuffer.wrap(CommandBatch.newBuilder()
                 .addEnvelopes(Envelope.newBuilder()
-                        .setRequest(ValueCodec.encode(
+                        .setRequest(IdCodec.encode(
                                 new RequestId(1, UUID.randomUUID().getLeastSignificantBits())))
                         .setCommand(MetadataCodec.encode(put)))
                 .build()

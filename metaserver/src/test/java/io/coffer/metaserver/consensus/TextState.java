@@ -1,16 +1,19 @@
 package io.coffer.metaserver.consensus;
 
+import io.coffer.common.codec.Messages;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VersionId;
-import io.coffer.common.metadata.BucketCommand.PutObject;
-import io.coffer.common.metadata.BucketQuery.GetObject;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand.PutObject;
+import io.coffer.common.metadata.object.ObjectQuery.GetObject;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.metaserver.command.Failures;
 import io.coffer.metaserver.command.Outcome;
@@ -112,7 +115,7 @@ final class TextState implements ReplicatedState {
         if (at.index() <= applied.index()) {
             throw new AssertionError("entry " + at + " applied again, after " + applied);
         }
-        CommandBatch message = MetadataCodec.parse(CommandBatch.parser(), batch);
+        CommandBatch message = Messages.parse(CommandBatch.parser(), batch);
         List<Outcome> outcomes = new ArrayList<>();
         for (Envelope envelope : message.getEnvelopesList()) {
             PutObject put = (PutObject) MetadataCodec.decode(envelope.getCommand());
@@ -126,7 +129,7 @@ final class TextState implements ReplicatedState {
                 outcomes.add(new Outcome.Refused(new RefusedException(Refusal.PRECONDITION_FAILED, put.key())));
             } else {
                 etags.put(put.key(), put.etag());
-                outcomes.add(new Outcome.Applied(new Reply.PutReply(new VersionId(at.index() + 1), false, 0)));
+                outcomes.add(new Outcome.Applied(new PutReply(new VersionId(at.index() + 1), false, 0)));
             }
         }
         batches.incrementAndGet();
@@ -179,7 +182,7 @@ final class TextState implements ReplicatedState {
                 0,
                 null,
                 ObjectAttributes.EMPTY);
-        return (R) new Reply.ObjectReply(version, 0, 0, List.of());
+        return (R) new ObjectReply(version, 0, 0, List.of());
     }
 
     @Override

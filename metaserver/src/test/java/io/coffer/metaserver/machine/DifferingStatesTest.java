@@ -5,24 +5,25 @@ import static io.coffer.metaserver.machine.TestGroup.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.id.RequestId;
-import io.coffer.common.metadata.BucketCommand;
 import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.VersionLock;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.DeleteTarget;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.metaserver.command.ChangesHash;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.Difference;
 import io.coffer.metaserver.command.Failures;
-import io.coffer.metaserver.model.Usage;
 import io.coffer.metaserver.query.MapListener;
+import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.Usage;
 import io.coffer.metaserver.store.GroupKind;
 import io.coffer.metaserver.store.GroupStore;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.StoreResources;
-import io.coffer.metaserver.store.Tables;
 import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -96,7 +97,7 @@ final class DifferingStatesTest {
         try (GroupStore store =
                 GroupStore.open(directory.resolve("follower").toString(), GroupKind.BUCKET, resources)) {
             Transaction tx = store.begin();
-            tx.put(Tables.COUNTERS, Keys.partition(PARTITION.partition()), new Usage(100, 100, 0, 0, 5000, 0));
+            tx.put(BucketRows.COUNTERS, Keys.partition(PARTITION.partition()), new Usage(100, 100, 0, 0, 5000, 0));
             store.commit(tx, store.applied());
         }
         follower = open("follower");
@@ -175,7 +176,7 @@ final class DifferingStatesTest {
     /** Members of two releases compare it. If it changes, {@link RunningHash#COUNTING} has to change as well. */
     @Test
     void theHashOfTheseEntriesIsTheSameInEveryReleaseThatCountsAlike() {
-        apply(new BucketCommand.PutObject(
+        apply(new ObjectCommand.PutObject(
                 PARTITION,
                 "key",
                 TestGroup.OWNER,
@@ -192,9 +193,9 @@ final class DifferingStatesTest {
                 WriteCondition.NONE,
                 Versioning.ENABLED));
         apply(put("key", "other", WriteCondition.NONE, Versioning.ENABLED));
-        apply(new BucketCommand.DeleteObject(
+        apply(new ObjectCommand.DeleteObject(
                 PARTITION,
-                new BucketCommand.DeleteTarget("key", null, WriteCondition.NONE, -1, -1, false),
+                new DeleteTarget("key", null, WriteCondition.NONE, -1, -1, false),
                 Versioning.ENABLED,
                 TestGroup.OWNER));
         assertThat(leader.changes()).isEqualTo(new ChangesHash(1, 0, 7, -234_610_361_707_371_986L));

@@ -8,25 +8,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.id.RequestId;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketCommand.ApplySettings;
-import io.coffer.common.metadata.BucketCommand.PurgePartition;
 import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.ObjectLock;
-import io.coffer.common.metadata.PartitionSettings;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.RetentionMode;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.bucket.PartitionCommand.ApplySettings;
+import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectCommand.PurgePartition;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.metaserver.command.ChangesHash;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.Failures;
 import io.coffer.metaserver.command.Outcome;
-import io.coffer.metaserver.model.InvariantViolation;
-import io.coffer.metaserver.query.BucketQueries;
-import io.coffer.metaserver.state.BucketState;
-import io.coffer.metaserver.state.GroupState;
+import io.coffer.metaserver.query.BucketGroupQueries;
+import io.coffer.metaserver.rules.BucketGroupRules;
+import io.coffer.metaserver.rules.GroupRules;
+import io.coffer.metaserver.state.InvariantViolation;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.store.GroupKind;
 import io.coffer.metaserver.store.GroupStore;
@@ -77,7 +77,7 @@ final class FailingRulesTest {
                         revision));
     }
 
-    private static BucketCommand.PutObject versioned(String key) {
+    private static ObjectCommand.PutObject versioned(String key) {
         return put(key, key, WriteCondition.NONE, Versioning.ENABLED);
     }
 
@@ -98,26 +98,26 @@ final class FailingRulesTest {
     // Any rule
 
     /** The usual rules, but for two commands. */
-    private static final GroupState RULES = new GroupState() {
-        private final GroupState usual = new BucketState(TestGroup.GROUP);
+    private static final GroupRules RULES = new GroupRules() {
+        private final GroupRules usual = new BucketGroupRules(TestGroup.GROUP);
 
         @Override
         public Reply apply(Transaction tx, Stamp stamp, RequestId request, Command<?> command)
                 throws io.coffer.common.metadata.RefusedException {
-            if (command instanceof BucketCommand.PutObject put && put.key().equals(BUG)) {
+            if (command instanceof ObjectCommand.PutObject put && put.key().equals(BUG)) {
                 tx.put(Tables.NUMBERS, Tables.EXPIRED, 1L);
                 throw new IllegalStateException("expected by this test");
             }
-            if (command instanceof BucketCommand.PutObject put && put.key().equals(DISK)) {
+            if (command instanceof ObjectCommand.PutObject put && put.key().equals(DISK)) {
                 throw new StoreException("expected by this test");
             }
             return usual.apply(tx, stamp, request, command);
         }
     };
 
-    private static GroupMachine open(Path directory, StoreResources resources, GroupState rules) {
+    private static GroupMachine open(Path directory, StoreResources resources, GroupRules rules) {
         return new GroupMachine(
-                GroupStore.open(directory.toString(), GroupKind.BUCKET, resources), rules, new BucketQueries());
+                GroupStore.open(directory.toString(), GroupKind.BUCKET, resources), rules, new BucketGroupQueries());
     }
 
     private static CommandBatch batch(Failures leader, CommandBatch.Envelope... envelopes) {
@@ -168,7 +168,7 @@ final class FailingRulesTest {
     void aMemberThatFailedWhereItsLeaderDidNotStops() {
         try (StoreResources resources = new StoreResources(64 << 20, 32 << 20);
                 GroupMachine failing = open(directory.resolve("a"), resources, RULES);
-                GroupMachine mended = open(directory.resolve("b"), resources, new BucketState(TestGroup.GROUP))) {
+                GroupMachine mended = open(directory.resolve("b"), resources, new BucketGroupRules(TestGroup.GROUP))) {
             CommandBatch opening = batch(Failures.UNKNOWN, envelope(TestGroup.openPartition("", "")));
             CommandBatch bug = batch(Failures.UNKNOWN, envelope(put(BUG, "")));
             for (GroupMachine machine : List.of(failing, mended)) {

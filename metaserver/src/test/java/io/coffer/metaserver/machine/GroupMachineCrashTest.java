@@ -3,8 +3,8 @@ package io.coffer.metaserver.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.metaserver.command.CommandBatch;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -7,13 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.Outcome;
-import io.coffer.metaserver.model.Limits;
 import io.coffer.metaserver.query.MapListener;
+import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.store.AppliedIndex;
 import io.coffer.metaserver.store.StoreResources;
 import java.nio.file.Path;
@@ -43,8 +44,8 @@ class GroupMachineTest {
 
     @Test
     void whatWasPutIsRead() throws RefusedException {
-        Reply.PutReply put = group.tell(put("a", "hello"));
-        Reply.ObjectReply read = group.get("a");
+        PutReply put = group.tell(put("a", "hello"));
+        ObjectReply read = group.get("a");
         assertThat(read.version().version()).isEqualTo(put.version());
         assertThat(read.version().modifiedMillis()).isEqualTo(group.nowMillis());
         assertThat(read.version().latest()).isTrue();
@@ -62,17 +63,17 @@ class GroupMachineTest {
 
     @Test
     void theClockGoesOnBehindARestartWhenTheLeadersIsBehind() throws RefusedException {
-        Reply.PutReply first = group.tell(put("a", "1"));
+        PutReply first = group.tell(put("a", "1"));
         group.restart();
         group.pass(-1000);
-        Reply.PutReply second = group.tell(put("a", "2"));
+        PutReply second = group.tell(put("a", "2"));
         assertThat(second.version().sequence()).isGreaterThan(first.version().sequence());
     }
 
     @Test
     void aRepeatedRequestIsAnsweredTheSameAndAppliedOnce() throws RefusedException {
         RequestId request = group.request();
-        Reply.PutReply first = group.tell(request, put("a", "1"));
+        PutReply first = group.tell(request, put("a", "1"));
         group.tell(put("a", "2"));
         assertThat(group.tell(request, put("a", "1"))).isEqualTo(first);
         assertThat(group.body("a")).isEqualTo("2");
@@ -99,7 +100,7 @@ class GroupMachineTest {
         RequestId request = group.request();
         group.tell(request, put("a", "1"));
         group.pass(Limits.REQUEST_WINDOW.toMillis());
-        assertThat(group.tell(request, put("a", "1"))).isInstanceOf(Reply.PutReply.class);
+        assertThat(group.tell(request, put("a", "1"))).isInstanceOf(PutReply.class);
         group.pass(1);
         assertRefused(Refusal.REQUEST_TOO_OLD, request, WriteCondition.NONE);
     }
@@ -135,11 +136,11 @@ class GroupMachineTest {
                 GroupMachine opened = GroupMachine.open(TestGroup.GROUP, copy, resources, MapListener.NONE)) {
             assertThat(opened.applied().index())
                     .isEqualTo(group.machine().applied().index() - 1);
-            Reply.ObjectReply read = opened.answer(new io.coffer.common.metadata.BucketQuery.GetObject(
+            ObjectReply read = opened.answer(new io.coffer.common.metadata.object.ObjectQuery.GetObject(
                     TestGroup.PARTITION,
                     "a",
-                    io.coffer.common.metadata.VersionSelector.LATEST,
-                    new io.coffer.common.metadata.BucketQuery.Window.Range(0, 100)));
+                    io.coffer.common.metadata.object.VersionSelector.LATEST,
+                    new io.coffer.common.metadata.object.Window.Range(0, 100)));
             assertThat(TestGroup.text(read.runs())).isEqualTo("hello");
         }
     }

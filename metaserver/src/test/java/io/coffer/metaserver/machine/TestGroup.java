@@ -8,31 +8,40 @@ import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketQuery;
 import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.DataRun;
-import io.coffer.common.metadata.ExtentSlice;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionRef;
-import io.coffer.common.metadata.Payload;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.VersionSelector;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.GetUsage;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.UsageReply;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.DeleteTarget;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.reclaim.ReclaimCommand;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.CommandBatchCodec;
 import io.coffer.metaserver.command.Outcome;
-import io.coffer.metaserver.model.Limits;
-import io.coffer.metaserver.query.BucketQueries;
+import io.coffer.metaserver.query.BucketGroupQueries;
 import io.coffer.metaserver.query.MapListener;
-import io.coffer.metaserver.query.SystemQueries;
-import io.coffer.metaserver.state.BucketState;
-import io.coffer.metaserver.state.SystemState;
+import io.coffer.metaserver.query.SystemGroupQueries;
+import io.coffer.metaserver.rules.BucketGroupRules;
+import io.coffer.metaserver.rules.SystemGroupRules;
+import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.content.ReclaimRows;
 import io.coffer.metaserver.store.CrashImage;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.GroupKind;
@@ -161,8 +170,8 @@ public final class TestGroup implements AutoCloseable {
         return test;
     }
 
-    public static BucketCommand.OpenPartition openPartition(String start, String end) {
-        return new BucketCommand.OpenPartition(
+    public static PartitionCommand.OpenPartition openPartition(String start, String end) {
+        return new PartitionCommand.OpenPartition(
                 BUCKET, new Partition(PARTITION.partition(), start, end, GROUP, PARTITION.epoch()));
     }
 
@@ -172,13 +181,13 @@ public final class TestGroup implements AutoCloseable {
 
     private GroupMachine openMachine() {
         return group.isSystem()
-                ? new GroupMachine(store, new SystemState(), new SystemQueries(map))
-                : new GroupMachine(store, new BucketState(group), new BucketQueries());
+                ? new GroupMachine(store, new SystemGroupRules(), new SystemGroupQueries(map))
+                : new GroupMachine(store, new BucketGroupRules(group), new BucketGroupQueries());
     }
 
     /** From here on listings that may be answered in parts stop after so many deleted rows. */
     public void stopListingsAfter(long rows) {
-        machine = new GroupMachine(store, new BucketState(group), new BucketQueries(rows));
+        machine = new GroupMachine(store, new BucketGroupRules(group), new BucketGroupQueries(rows));
     }
 
     public GroupMachine machine() {
@@ -224,8 +233,8 @@ public final class TestGroup implements AutoCloseable {
             if (without.isEmpty()) {
                 all.add("clock " + snapshot.get(Tables.NUMBERS, Tables.CLOCK));
                 all.add("expired " + snapshot.get(Tables.NUMBERS, Tables.EXPIRED));
-                all.add("releases head " + snapshot.get(Tables.NUMBERS, Tables.RELEASES_HEAD));
-                all.add("extents head " + snapshot.get(Tables.NUMBERS, Tables.EXTENTS_HEAD));
+                all.add("releases head " + snapshot.get(Tables.NUMBERS, ReclaimRows.RELEASES_HEAD));
+                all.add("extents head " + snapshot.get(Tables.NUMBERS, ReclaimRows.EXTENTS_HEAD));
             }
         }
         return all;
@@ -285,19 +294,19 @@ public final class TestGroup implements AutoCloseable {
 
     // Commands
 
-    public static BucketCommand.PutObject put(String key, String body) {
+    public static ObjectCommand.PutObject put(String key, String body) {
         return put(key, body, WriteCondition.NONE, Versioning.UNVERSIONED);
     }
 
-    public static BucketCommand.PutObject put(
+    public static ObjectCommand.PutObject put(
             String key, String body, WriteCondition condition, Versioning versioning) {
         ByteBuffer bytes = StandardCharsets.UTF_8.encode(body);
         return put(key, bytes.remaining(), new Payload.Inline(bytes), condition, versioning);
     }
 
-    public static BucketCommand.PutObject put(
+    public static ObjectCommand.PutObject put(
             String key, long size, Payload payload, WriteCondition condition, Versioning versioning) {
-        return new BucketCommand.PutObject(
+        return new ObjectCommand.PutObject(
                 PARTITION, key, OWNER, ETAG, size, null, ObjectAttributes.EMPTY, payload, condition, versioning);
     }
 
@@ -306,7 +315,7 @@ public final class TestGroup implements AutoCloseable {
         return new ExtentSlice(ExtentId.create(nowMillis, random), new VolumeId(5), GROUP, length, 0, length);
     }
 
-    public BucketCommand.PutObject putExtents(String key, Versioning versioning, ExtentSlice... slices) {
+    public ObjectCommand.PutObject putExtents(String key, Versioning versioning, ExtentSlice... slices) {
         long size = 0;
         for (ExtentSlice slice : slices) {
             size += slice.length();
@@ -314,24 +323,23 @@ public final class TestGroup implements AutoCloseable {
         return put(key, size, new Payload.Extents(List.of(slices)), WriteCondition.NONE, versioning);
     }
 
-    public static BucketCommand.DeleteTarget target(String key, @Nullable VersionSelector version) {
-        return new BucketCommand.DeleteTarget(key, version, WriteCondition.NONE, -1, -1, false);
+    public static DeleteTarget target(String key, @Nullable VersionSelector version) {
+        return new DeleteTarget(key, version, WriteCondition.NONE, -1, -1, false);
     }
 
-    public static BucketCommand.DeleteObject delete(
+    public static ObjectCommand.DeleteObject delete(
             String key, @Nullable VersionSelector version, Versioning versioning) {
-        return new BucketCommand.DeleteObject(PARTITION, target(key, version), versioning, OWNER);
+        return new ObjectCommand.DeleteObject(PARTITION, target(key, version), versioning, OWNER);
     }
 
     // Queries
 
-    public Reply.ObjectReply get(String key) throws RefusedException {
-        return get(key, VersionSelector.LATEST, new BucketQuery.Window.Range(0, Long.MAX_VALUE));
+    public ObjectReply get(String key) throws RefusedException {
+        return get(key, VersionSelector.LATEST, new Window.Range(0, Long.MAX_VALUE));
     }
 
-    public Reply.ObjectReply get(String key, VersionSelector version, BucketQuery.Window window)
-            throws RefusedException {
-        return ask(new BucketQuery.GetObject(PARTITION, key, version, window));
+    public ObjectReply get(String key, VersionSelector version, Window window) throws RefusedException {
+        return ask(new ObjectQuery.GetObject(PARTITION, key, version, window));
     }
 
     public String body(String key) throws RefusedException {
@@ -367,16 +375,16 @@ public final class TestGroup implements AutoCloseable {
     /** Lets the grace pass and releases everything. */
     public void releaseAll() throws RefusedException {
         pass(Limits.RETIRE_GRACE.toMillis() + CLOCK_LEAD_MILLIS);
-        while (tell(new BucketCommand.ReleaseParts(Limits.MAX_RELEASED)).more()) {}
+        while (tell(new ReclaimCommand.ReleaseParts(Limits.MAX_RELEASED)).more()) {}
     }
 
     /** Extents whose chunks can be deleted. */
     public List<ExtentSlice> due() throws RefusedException {
-        return ask(new BucketQuery.DueExtents(nowMillis, Limits.MAX_EXTENTS)).extents();
+        return ask(new ReclaimQuery.DueExtents(nowMillis, Limits.MAX_EXTENTS)).extents();
     }
 
-    public Reply.UsageReply usage() throws RefusedException {
-        return ask(new BucketQuery.GetUsage(PARTITION));
+    public UsageReply usage() throws RefusedException {
+        return ask(new GetUsage(PARTITION));
     }
 
     @Override

@@ -8,24 +8,30 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.Account;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketSettings;
-import io.coffer.common.metadata.ExtentSlice;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionRef;
-import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountCommand;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.model.Allocators;
-import io.coffer.metaserver.model.StoredBucket;
-import io.coffer.metaserver.model.StoredExtent;
-import io.coffer.metaserver.store.Keys;
-import io.coffer.metaserver.store.Tables;
+import io.coffer.metaserver.state.account.AccountRows;
+import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.StoredBucket;
+import io.coffer.metaserver.state.cluster.Allocators;
+import io.coffer.metaserver.state.cluster.ClusterRows;
+import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.ReclaimRows;
+import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
 import java.util.Set;
@@ -46,7 +52,7 @@ public final class Given {
 
     /** Creates an account with these names, at the time of the metadata's clock. */
     public Account account(Account like) {
-        return metadata.tell(new SystemCommand.CreateAccount(
+        return metadata.tell(new AccountCommand.CreateAccount(
                         like.id(), like.canonicalId(), like.name(), like.email(), like.root()))
                 .account();
     }
@@ -54,15 +60,14 @@ public final class Given {
     /** Stores the next revision of a document of the cluster. */
     public void document(String name, ByteBuffer value) {
         synchronized (metadata) {
-            long revision =
-                    metadata.document(name).map(Reply.DocumentReply::revision).orElse(0L);
-            metadata.tell(new SystemCommand.SetDocument(name, revision, value));
+            long revision = metadata.document(name).map(DocumentReply::revision).orElse(0L);
+            metadata.tell(new ClusterCommand.SetDocument(name, revision, value));
         }
     }
 
     /** As if nobody had ever written the document. */
     public void noDocument(String name) {
-        metadata.edit(GroupId.SYSTEM, tx -> tx.delete(Tables.DOCUMENTS, Keys.document(name)));
+        metadata.edit(GroupId.SYSTEM, tx -> tx.delete(ClusterRows.DOCUMENTS, ClusterRows.document(name)));
     }
 
     // Buckets and objects
@@ -71,10 +76,10 @@ public final class Given {
     public Bucket bucket(String name, AccountId owner) {
         owner(owner);
         Bucket bucket = metadata.tell(
-                        new SystemCommand.CreateBucket(name, name, owner, "us-east-1", "", BucketSettings.UNSET))
+                        new BucketCommand.CreateBucket(name, name, owner, "us-east-1", "", BucketSettings.UNSET))
                 .bucket();
         openPartitions(bucket);
-        metadata.tell(new SystemCommand.ActivateBucket(bucket.id()));
+        metadata.tell(new BucketCommand.ActivateBucket(bucket.id()));
         return metadata.bucket(name);
     }
 
@@ -90,27 +95,31 @@ public final class Given {
         String name = bucket.name();
         owner(bucket.owner());
         metadata.edit(GroupId.SYSTEM, tx -> {
-            StoredBucket before = tx.get(Tables.BUCKETS, Keys.bucketByName(name));
+            StoredBucket before = tx.get(BucketRows.BUCKETS, BucketRows.bucketByName(name));
             if (before != null) {
-                tx.delete(Tables.BUCKET_INDEX, Keys.bucketById(before.bucket().id()));
-                tx.delete(Tables.BUCKET_INDEX, Keys.bucketOf(before.bucket().owner(), name));
+                tx.delete(
+                        BucketRows.BUCKET_INDEX,
+                        BucketRows.bucketById(before.bucket().id()));
+                tx.delete(
+                        BucketRows.BUCKET_INDEX,
+                        BucketRows.bucketOf(before.bucket().owner(), name));
                 countBuckets(tx, before.bucket().owner(), -1);
             }
-            tx.put(Tables.BUCKETS, Keys.bucketByName(name), new StoredBucket(bucket, name));
-            tx.put(Tables.BUCKET_INDEX, Keys.bucketById(bucket.id()), name);
-            tx.put(Tables.BUCKET_INDEX, Keys.bucketOf(bucket.owner(), name), name);
+            tx.put(BucketRows.BUCKETS, BucketRows.bucketByName(name), new StoredBucket(bucket, name));
+            tx.put(BucketRows.BUCKET_INDEX, BucketRows.bucketById(bucket.id()), name);
+            tx.put(BucketRows.BUCKET_INDEX, BucketRows.bucketOf(bucket.owner(), name), name);
             countBuckets(tx, bucket.owner(), 1);
         });
     }
 
     private static void countBuckets(Transaction tx, AccountId owner, int change) {
-        byte[] row = Keys.account(owner);
-        tx.put(Tables.ACCOUNTS, row, tx.get(Tables.ACCOUNTS, row).plusBuckets(change));
+        byte[] row = AccountRows.account(owner);
+        tx.put(AccountRows.ACCOUNTS, row, tx.get(AccountRows.ACCOUNTS, row).plusBuckets(change));
     }
 
     private void owner(AccountId id) {
         if (metadata.accounts().stream().noneMatch(account -> account.id().equals(id))) {
-            metadata.tell(new SystemCommand.CreateAccount(id, id.value(), "owner-" + id.value(), "", false));
+            metadata.tell(new AccountCommand.CreateAccount(id, id.value(), "owner-" + id.value(), "", false));
         }
     }
 
@@ -118,7 +127,7 @@ public final class Given {
         for (Partition partition : bucket.partitions()) {
             metadata.tell(
                     partition.group(),
-                    new BucketCommand.OpenPartition(
+                    new PartitionCommand.OpenPartition(
                             bucket.id(), partition, bucket.settings().partition()));
         }
     }
@@ -135,7 +144,7 @@ public final class Given {
                 .getLast();
         metadata.tell(
                 partition.group(),
-                new BucketCommand.PutObject(
+                new ObjectCommand.PutObject(
                         new PartitionRef(bucket.id(), partition.id(), partition.epoch()),
                         key,
                         bucket.owner(),
@@ -155,8 +164,8 @@ public final class Given {
         metadata.edit(
                 slice.owner(),
                 tx -> tx.put(
-                        Tables.EXTENTS,
-                        Keys.extent(slice.extent()),
+                        ContentRows.EXTENTS,
+                        ContentRows.extent(slice.extent()),
                         new StoredExtent(slice.volume(), slice.extentLength(), 1, 0)));
     }
 
@@ -164,35 +173,35 @@ public final class Given {
     public void releasedExtent(ExtentSlice slice, long dueMillis) {
         metadata.edit(slice.owner(), tx -> {
             tx.put(
-                    Tables.EXTENTS,
-                    Keys.extent(slice.extent()),
+                    ContentRows.EXTENTS,
+                    ContentRows.extent(slice.extent()),
                     new StoredExtent(slice.volume(), slice.extentLength(), 0, dueMillis));
-            tx.put(Tables.DUE_EXTENTS, Keys.dueExtent(dueMillis, slice.extent()), slice);
+            tx.put(ReclaimRows.DUE_EXTENTS, ReclaimRows.dueExtent(dueMillis, slice.extent()), slice);
         });
     }
 
     // The cluster map: each change makes a new revision
 
     public void node(Node node) {
-        changeMap(tx -> tx.put(Tables.NODES, Keys.node(node.id()), node));
+        changeMap(tx -> tx.put(ClusterRows.NODES, ClusterRows.node(node.id()), node));
     }
 
     public void disk(Disk disk) {
-        changeMap(tx -> tx.put(Tables.DISKS, Keys.disk(disk.id()), disk));
+        changeMap(tx -> tx.put(ClusterRows.DISKS, ClusterRows.disk(disk.id()), disk));
     }
 
     public void volume(Volume volume) {
-        changeMap(tx -> tx.put(Tables.VOLUMES, Keys.volume(volume.id()), volume));
+        changeMap(tx -> tx.put(ClusterRows.VOLUMES, ClusterRows.volume(volume.id()), volume));
     }
 
     /** Takes all volumes off the map, for a test that goes on with new ones. */
     public void noVolumes() {
         Set<VolumeId> volumes = metadata.map().volumes().keySet();
-        changeMap(tx -> volumes.forEach(volume -> tx.delete(Tables.VOLUMES, Keys.volume(volume))));
+        changeMap(tx -> volumes.forEach(volume -> tx.delete(ClusterRows.VOLUMES, ClusterRows.volume(volume))));
     }
 
     public void group(MetadataGroup group) {
-        changeMap(tx -> tx.put(Tables.GROUPS, Keys.group(group.id()), group));
+        changeMap(tx -> tx.put(ClusterRows.GROUPS, ClusterRows.group(group.id()), group));
     }
 
     /** Adds or replaces the nodes, disks, volumes and groups of a map. Its revision is not taken over. */
@@ -212,8 +221,11 @@ public final class Given {
 
     private void changeMap(Consumer<Transaction> change) {
         metadata.edit(GroupId.SYSTEM, change.andThen(tx -> {
-            Allocators ids = tx.get(Tables.ALLOCATORS, Tables.ALLOCATORS_ROW);
-            tx.put(Tables.ALLOCATORS, Tables.ALLOCATORS_ROW, (ids == null ? Allocators.NONE : ids).nextRevision());
+            Allocators ids = tx.get(ClusterRows.ALLOCATORS, ClusterRows.ALLOCATORS_ROW);
+            tx.put(
+                    ClusterRows.ALLOCATORS,
+                    ClusterRows.ALLOCATORS_ROW,
+                    (ids == null ? Allocators.NONE : ids).nextRevision());
         }));
     }
 }

@@ -9,14 +9,14 @@ import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.CommandBatchCodec;
 import io.coffer.metaserver.command.Outcome;
 import io.coffer.metaserver.machine.GroupMachine;
-import io.coffer.metaserver.query.BucketQueries;
+import io.coffer.metaserver.query.BucketGroupQueries;
 import io.coffer.metaserver.query.GroupQueries;
 import io.coffer.metaserver.query.MapListener;
 import io.coffer.metaserver.query.NodeVersions;
-import io.coffer.metaserver.query.SystemQueries;
-import io.coffer.metaserver.state.BucketState;
-import io.coffer.metaserver.state.CommandBounds;
-import io.coffer.metaserver.state.SystemState;
+import io.coffer.metaserver.query.SystemGroupQueries;
+import io.coffer.metaserver.rules.BucketGroupRules;
+import io.coffer.metaserver.rules.CommandBounds;
+import io.coffer.metaserver.rules.SystemGroupRules;
 import io.coffer.metaserver.store.GroupKind;
 import io.coffer.metaserver.store.MemoryGroupStore;
 import io.coffer.metaserver.store.Table;
@@ -36,8 +36,9 @@ final class MemoryGroup implements AutoCloseable {
 
     MemoryGroup(GroupId id, NodeVersions nodes) {
         store = new MemoryGroupStore(id.isSystem() ? GroupKind.SYSTEM : GroupKind.BUCKET);
-        queries = id.isSystem() ? new SystemQueries(MapListener.NONE, nodes) : new BucketQueries();
-        machine = new GroupMachine(store.rows(), id.isSystem() ? new SystemState() : new BucketState(id), queries);
+        queries = id.isSystem() ? new SystemGroupQueries(MapListener.NONE, nodes) : new BucketGroupQueries();
+        machine = new GroupMachine(
+                store.rows(), id.isSystem() ? new SystemGroupRules() : new BucketGroupRules(id), queries);
     }
 
     GroupMachine machine() {

@@ -5,23 +5,28 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
-import io.coffer.common.metadata.Account;
-import io.coffer.common.metadata.Bucket;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.Partition;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.SystemGroupCommand;
+import io.coffer.common.metadata.SystemGroupQuery;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.time.ManualTime;
 import io.coffer.common.time.WallClock;
-import io.coffer.metaserver.model.StoredPartition;
 import io.coffer.metaserver.query.NodeVersions;
+import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.StoredPartition;
+import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.store.Keys;
-import io.coffer.metaserver.store.Tables;
 import io.coffer.metaserver.store.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -170,7 +175,7 @@ public final class MemoryMetadata implements MetadataClient, AutoCloseable {
         }
     }
 
-    public <R extends Reply> R tell(SystemCommand<R> command) {
+    public <R extends Reply> R tell(SystemGroupCommand<R> command) {
         return tell(GroupId.SYSTEM, command);
     }
 
@@ -213,29 +218,29 @@ public final class MemoryMetadata implements MetadataClient, AutoCloseable {
         }
     }
 
-    public <R extends Reply> R ask(SystemQuery<R> query) {
+    public <R extends Reply> R ask(SystemGroupQuery<R> query) {
         return ask(GroupId.SYSTEM, query);
     }
 
     public ClusterMap map() {
-        return ask(new SystemQuery.GetClusterMap()).map();
+        return ask(new ClusterQuery.GetClusterMap()).map();
     }
 
     public List<Account> accounts() {
-        return ask(new SystemQuery.ListAccounts()).accounts();
+        return ask(new AccountQuery.ListAccounts()).accounts();
     }
 
     public Bucket bucket(String name) {
-        return ask(new SystemQuery.GetBucket(name)).bucket();
+        return ask(new BucketQuery.GetBucket(name)).bucket();
     }
 
-    public synchronized Optional<Reply.DocumentReply> document(String name) {
-        return Optional.ofNullable(group(GroupId.SYSTEM).row(Tables.DOCUMENTS, Keys.document(name)));
+    public synchronized Optional<DocumentReply> document(String name) {
+        return Optional.ofNullable(group(GroupId.SYSTEM).row(ClusterRows.DOCUMENTS, ClusterRows.document(name)));
     }
 
     /** What a partition's group knows of it; empty if it was never opened. */
     public synchronized Optional<StoredPartition> partition(Partition partition) {
-        return Optional.ofNullable(group(partition.group()).row(Tables.PARTITIONS, Keys.partition(partition.id())));
+        return Optional.ofNullable(group(partition.group()).row(BucketRows.PARTITIONS, Keys.partition(partition.id())));
     }
 
     /** The version of the cluster that a group has reached. */

@@ -11,10 +11,10 @@ import org.jspecify.annotations.NullMarked;
 
 /** Queries that are refused. */
 @NullMarked
-final class Refused {
+public final class Refused {
     private Refused() {}
 
-    static void assertRefused(Refusal refusal, TestGroup group, Query<?> query) {
+    public static void assertRefused(Refusal refusal, TestGroup group, Query<?> query) {
         assertThatThrownBy(() -> group.ask(query))
                 .as(query.toString())
                 .isInstanceOfSatisfying(

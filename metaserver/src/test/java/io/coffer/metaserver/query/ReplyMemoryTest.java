@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.UsageReply;
+import io.coffer.common.metadata.reclaim.ReleasedReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -16,9 +18,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ReplyMemoryTest {
-    private static final Query<?> QUERY = new SystemQuery.GetBucket("a");
-    private static final Reply OLD = new Reply.ReleasedReply(1, true);
-    private static final Reply NEW = new Reply.ReleasedReply(2, true);
+    private static final Query<?> QUERY = new BucketQuery.GetBucket("a");
+    private static final Reply OLD = new ReleasedReply(1, true);
+    private static final Reply NEW = new ReleasedReply(2, true);
 
     private static final int READERS = 3;
     private static final int CHANGES = 50_000;
@@ -39,7 +41,7 @@ class ReplyMemoryTest {
         assertThat(known()).isNull();
         memory.put(QUERY, OLD, memory.revision());
         assertThat(known()).isSameAs(OLD);
-        assertThat(memory.get(new SystemQuery.GetBucket("b"), memory.revision()))
+        assertThat(memory.get(new BucketQuery.GetBucket("b"), memory.revision()))
                 .isNull();
         memory.startChange();
         assertThat(known()).isNull();
@@ -83,11 +85,11 @@ class ReplyMemoryTest {
     @Test
     void whatIsKnownIsBounded() {
         for (int i = 0; i < 10_001; i++) {
-            memory.put(new SystemQuery.GetBucket("b" + i), OLD, memory.revision());
+            memory.put(new BucketQuery.GetBucket("b" + i), OLD, memory.revision());
         }
-        assertThat(memory.get(new SystemQuery.GetBucket("b0"), memory.revision()))
+        assertThat(memory.get(new BucketQuery.GetBucket("b0"), memory.revision()))
                 .isNull();
-        assertThat(memory.get(new SystemQuery.GetBucket("b10000"), memory.revision()))
+        assertThat(memory.get(new BucketQuery.GetBucket("b10000"), memory.revision()))
                 .isSameAs(OLD);
     }
 
@@ -105,10 +107,10 @@ class ReplyMemoryTest {
                 Reply reply = memory.get(QUERY, revision);
                 fromMemory += reply == null ? 0 : 1;
                 if (reply == null) {
-                    reply = new Reply.UsageReply(row.get(), 0, 0, 0, 0);
+                    reply = new UsageReply(row.get(), 0, 0, 0, 0);
                     memory.put(QUERY, reply, revision);
                 }
-                long value = ((Reply.UsageReply) reply).objects();
+                long value = ((UsageReply) reply).objects();
                 assertThat(value).isGreaterThanOrEqualTo(least);
                 seen.accumulateAndGet(value, Math::max);
             }

@@ -5,17 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.SystemGroupCommand;
+import io.coffer.common.metadata.SystemGroupQuery;
+import io.coffer.common.metadata.account.AccountCommand;
+import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.remote.Connector;
 import io.coffer.common.metadata.remote.HeartbeatSender;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
-import io.coffer.common.metadata.wire.ClusterCodec;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.common.rpc.ClusterTls;
 import io.coffer.common.rpc.NodeIdentity;
@@ -198,21 +204,21 @@ final class CallerRightsTest {
         return MetadataGrpc.newBlockingStub(CHANNELS.get(role));
     }
 
-    private static Set<Node.Role> tell(Function<Node.Role, SystemCommand<?>> command) {
+    private static Set<Node.Role> tell(Function<Node.Role, SystemGroupCommand<?>> command) {
         return allowed(role -> exchange(role, submit(command.apply(role))));
     }
 
-    private static Set<Node.Role> ask(SystemQuery<?> query) {
+    private static Set<Node.Role> ask(SystemGroupQuery<?> query) {
         return allowed(role -> exchange(role, query(query)));
     }
 
-    private static Call submit(SystemCommand<?> command) {
+    private static Call submit(SystemGroupCommand<?> command) {
         return Call.newBuilder()
                 .setSubmit(SubmitRequest.newBuilder().setCommand(MetadataCodec.encode(command)))
                 .build();
     }
 
-    private static Call query(SystemQuery<?> query) {
+    private static Call query(SystemGroupQuery<?> query) {
         return Call.newBuilder()
                 .setQuery(QueryRequest.newBuilder().setQuery(MetadataCodec.encode(query)))
                 .build();
@@ -235,7 +241,7 @@ final class CallerRightsTest {
                         client, self(role), List::of, new ClusterClock(WallClock.SYSTEM), told::complete)) {
             assertThat(told.get(30, TimeUnit.SECONDS))
                     .isEqualTo("node " + self(role) + " was removed from the cluster");
-            assertThatThrownBy(() -> exchange(role, query(new SystemQuery.GetClusterMap())))
+            assertThatThrownBy(() -> exchange(role, query(new ClusterQuery.GetClusterMap())))
                     .matches(Removal::isToldBy);
             assertThatThrownBy(() -> CertificatesGrpc.newBlockingStub(CHANNELS.get(role))
                             .renew(RenewRequest.getDefaultInstance()))
@@ -245,7 +251,7 @@ final class CallerRightsTest {
         } finally {
             REMOVED.clear();
         }
-        assertThat(ask(new SystemQuery.GetClusterMap())).contains(role);
+        assertThat(ask(new ClusterQuery.GetClusterMap())).contains(role);
     }
 
     private static Node node(NodeId id, Node.Role role) {
@@ -262,11 +268,11 @@ final class CallerRightsTest {
 
     @Test
     void nodesRegisterThemselvesAndNobodyElse() {
-        assertThat(tell(role -> new SystemCommand.RegisterNode(node(self(role), role))))
+        assertThat(tell(role -> new NodeCommand.RegisterNode(node(self(role), role))))
                 .isEqualTo(ALL);
-        assertThat(tell(role -> new SystemCommand.RegisterNode(node(OTHER, role))))
+        assertThat(tell(role -> new NodeCommand.RegisterNode(node(OTHER, role))))
                 .isEmpty();
-        assertThat(tell(role -> new SystemCommand.RegisterNode(
+        assertThat(tell(role -> new NodeCommand.RegisterNode(
                         node(self(role), role == Node.Role.METASERVER ? Node.Role.GATEWAY : Node.Role.METASERVER))))
                 .isEmpty();
     }
@@ -275,52 +281,52 @@ final class CallerRightsTest {
     void nodesBeatForThemselves() {
         assertThat(allowed(role -> metadata(role)
                         .heartbeat(HeartbeatRequest.newBuilder()
-                                .setNode(ClusterCodec.encode(self(role).value()))
+                                .setNode(IdCodec.encode(self(role).value()))
                                 .build())))
                 .isEqualTo(ALL);
         assertThat(allowed(role -> metadata(role)
                         .heartbeat(HeartbeatRequest.newBuilder()
-                                .setNode(ClusterCodec.encode(OTHER.value()))
+                                .setNode(IdCodec.encode(OTHER.value()))
                                 .build())))
                 .isEmpty();
     }
 
     @Test
     void dataserversSpeakAboutThemselvesAndReadTheMap() {
-        assertThat(tell(role -> new SystemCommand.RegisterDisk(disk(self(role)), 1)))
+        assertThat(tell(role -> new NodeCommand.RegisterDisk(disk(self(role)), 1)))
                 .isEqualTo(ALL);
-        assertThat(tell(role -> new SystemCommand.RegisterDisk(disk(OTHER), 1)))
+        assertThat(tell(role -> new NodeCommand.RegisterDisk(disk(OTHER), 1)))
                 .as("an operator calls it lost")
                 .isEqualTo(NO_DATASERVER);
-        assertThat(tell(role -> new SystemCommand.MemberCaughtUp(new VolumeId(1), 0, 1, 1, 1)))
+        assertThat(tell(role -> new VolumeCommand.MemberCaughtUp(new VolumeId(1), 0, 1, 1, 1)))
                 .isEqualTo(NO_GATEWAY);
-        assertThat(ask(new SystemQuery.GetClusterMap())).isEqualTo(ALL);
-        assertThat(ask(new SystemQuery.GetMemberMarks(new VolumeId(1), 0))).isEqualTo(ALL);
-        assertThat(ask(new SystemQuery.ListAccounts())).isEqualTo(NO_DATASERVER);
-        assertThat(ask(new SystemQuery.GetAccessKey("A"))).isEqualTo(NO_DATASERVER);
-        assertThat(tell(role -> new SystemCommand.DeleteAccount(new AccountId("000000000001"))))
+        assertThat(ask(new ClusterQuery.GetClusterMap())).isEqualTo(ALL);
+        assertThat(ask(new ClusterQuery.GetMemberMarks(new VolumeId(1), 0))).isEqualTo(ALL);
+        assertThat(ask(new AccountQuery.ListAccounts())).isEqualTo(NO_DATASERVER);
+        assertThat(ask(new AccountQuery.GetAccessKey("A"))).isEqualTo(NO_DATASERVER);
+        assertThat(tell(role -> new AccountCommand.DeleteAccount(new AccountId("000000000001"))))
                 .isEqualTo(NO_DATASERVER);
-        assertThat(tell(role -> new SystemCommand.CreateToken("t", Node.Role.GATEWAY, ByteBuffer.allocate(32), 1)))
+        assertThat(tell(role -> new ClusterCommand.CreateToken("t", Node.Role.GATEWAY, ByteBuffer.allocate(32), 1)))
                 .isEqualTo(NO_DATASERVER);
     }
 
     @Test
     void theAuthorityIsBetweenMetaservers() {
-        assertThat(ask(new SystemQuery.GetDocument("authority"))).isEqualTo(METASERVER);
-        assertThat(tell(role -> new SystemCommand.SetDocument("authority", 1, ByteBuffer.allocate(1))))
+        assertThat(ask(new ClusterQuery.GetDocument("authority"))).isEqualTo(METASERVER);
+        assertThat(tell(role -> new ClusterCommand.SetDocument("authority", 1, ByteBuffer.allocate(1))))
                 .isEqualTo(METASERVER);
-        assertThat(ask(new SystemQuery.GetDocument("settings"))).isEqualTo(NO_DATASERVER);
-        assertThat(tell(role -> new SystemCommand.RedeemToken(
+        assertThat(ask(new ClusterQuery.GetDocument("settings"))).isEqualTo(NO_DATASERVER);
+        assertThat(tell(role -> new ClusterCommand.RedeemToken(
                         "t", ByteBuffer.allocate(32), role, self(role), ByteBuffer.allocate(32))))
                 .isEqualTo(METASERVER);
-        assertThat(tell(role -> new SystemCommand.InitializeCluster(new ClusterId(OTHER.value()))))
+        assertThat(tell(role -> new ClusterCommand.InitializeCluster(new ClusterId(OTHER.value()))))
                 .isEqualTo(METASERVER);
     }
 
     @Test
     void everyCallOfAStreamIsLookedAt() {
-        assertThat(allowed(role ->
-                        exchange(role, query(new SystemQuery.GetClusterMap()), query(new SystemQuery.ListAccounts()))))
+        assertThat(allowed(role -> exchange(
+                        role, query(new ClusterQuery.GetClusterMap()), query(new AccountQuery.ListAccounts()))))
                 .isEqualTo(NO_DATASERVER);
     }
 

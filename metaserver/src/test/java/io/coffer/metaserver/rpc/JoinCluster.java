@@ -9,9 +9,9 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.SystemCommand.CreateToken;
-import io.coffer.common.metadata.SystemCommand.RegisterNode;
+import io.coffer.common.metadata.SystemGroupCommand;
+import io.coffer.common.metadata.cluster.ClusterCommand.CreateToken;
+import io.coffer.common.metadata.cluster.NodeCommand.RegisterNode;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.ClusterTls;
 import io.coffer.common.rpc.Invitation;
@@ -83,7 +83,7 @@ final class JoinCluster implements AutoCloseable {
         return server.client();
     }
 
-    <R extends Reply> R tell(SystemCommand<R> command) throws Exception {
+    <R extends Reply> R tell(SystemGroupCommand<R> command) throws Exception {
         return metadata()
                 .submit(GroupId.SYSTEM, RequestId.create(time.millis(), random), command)
                 .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.fault.CrashPoints;
 import io.coffer.common.io.fault.CrashableFileSystem;
-import io.coffer.common.metadata.SystemCommand.DeleteToken;
-import io.coffer.common.metadata.SystemCommand.RemoveNode;
-import io.coffer.common.metadata.wire.ClusterCodec;
+import io.coffer.common.metadata.cluster.ClusterCommand.DeleteToken;
+import io.coffer.common.metadata.cluster.NodeCommand.RemoveNode;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.CertificateRequest;
 import io.coffer.common.rpc.ClusterTls;
@@ -374,7 +374,7 @@ final class JoinTest {
     void strangersAreAnsweredAtABoundedRate() throws Exception {
         JoinRequest request = JoinRequest.newBuilder()
                 .setTokenId("nothing")
-                .setNode(ClusterCodec.encode(UUID.randomUUID()))
+                .setNode(IdCodec.encode(UUID.randomUUID()))
                 .setCertificateRequest(ByteString.copyFrom(CertificateRequest.make(
                         CertificateAuthority.newKeys(cluster.random), new NodeId(UUID.randomUUID()))))
                 .build();

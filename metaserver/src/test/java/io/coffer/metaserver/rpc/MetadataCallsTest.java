@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.MessageLite;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.trace.Span;
 import io.coffer.common.trace.Work;
 import io.coffer.proto.metadata.QueryMessages;
@@ -69,8 +70,8 @@ final class MetadataCallsTest {
     void anAnswerCountsUntilItHasLeft() {
         MessageLite document =
                 query(QueryMessages.Query.newBuilder().setGetDocument(QueryMessages.GetDocument.getDefaultInstance()));
-        CompletableFuture<Reply> large = CompletableFuture.completedFuture(
-                new Reply.DocumentReply("large", 1, ByteBuffer.allocate(ANSWER_BYTES)));
+        CompletableFuture<Reply> large =
+                CompletableFuture.completedFuture(new DocumentReply("large", 1, ByteBuffer.allocate(ANSWER_BYTES)));
         int most = (int) (Limits.CALL_BYTES / ANSWER_BYTES);
         assertThat(performUntilOverloaded(document, large)).isBetween(most - 1, most + 1);
         leaving.forEach(Runnable::run);

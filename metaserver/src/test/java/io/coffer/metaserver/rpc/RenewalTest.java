@@ -7,7 +7,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.fault.CrashableFileSystem;
-import io.coffer.common.metadata.SystemCommand.RemoveNode;
+import io.coffer.common.metadata.cluster.NodeCommand.RemoveNode;
 import io.coffer.common.rpc.CertificateRenewal;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.time.ManualTime;

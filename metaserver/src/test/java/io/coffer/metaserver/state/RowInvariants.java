@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.UploadId;
-import io.coffer.metaserver.model.Content;
-import io.coffer.metaserver.model.ReleaseTask;
-import io.coffer.metaserver.model.StoredExtent;
-import io.coffer.metaserver.model.StoredPiece;
-import io.coffer.metaserver.model.StoredRun;
-import io.coffer.metaserver.model.StoredVersion;
-import io.coffer.metaserver.store.ContentReader;
+import io.coffer.metaserver.state.content.Content;
+import io.coffer.metaserver.state.content.ContentReader;
+import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.ReclaimRows;
+import io.coffer.metaserver.state.content.ReleaseTask;
+import io.coffer.metaserver.state.content.StoredExtent;
+import io.coffer.metaserver.state.content.StoredPiece;
+import io.coffer.metaserver.state.content.StoredRun;
+import io.coffer.metaserver.state.object.ObjectRows;
+import io.coffer.metaserver.state.object.StoredVersion;
+import io.coffer.metaserver.state.upload.UploadRows;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
@@ -29,7 +33,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** What holds between the rows of a bucket group after every command. */
 @NullMarked
-final class RowInvariants {
+public final class RowInvariants {
     private final Reader reader;
     private final Map<ExtentId, Long> extentUses = new HashMap<>();
     private final Map<Long, Long> inlineUses = new HashMap<>();
@@ -41,19 +45,20 @@ final class RowInvariants {
         this.reader = reader;
     }
 
-    static void check(Reader reader, BucketId bucket) {
+    public static void check(Reader reader, BucketId bucket) {
         RowInvariants rows = new RowInvariants(reader);
-        rows.each(Tables.DUE_RELEASES, new byte[] {2}, (key, any) -> rows.queued.add(Keys.releaseTask(key)));
+        rows.each(
+                ReclaimRows.DUE_RELEASES, new byte[] {2}, (key, any) -> rows.queued.add(ReclaimRows.releaseTask(key)));
         rows.checkVersions(bucket);
         rows.checkParts();
         rows.checkPieces();
         rows.checkUses();
         rows.each(
-                Tables.CLIENT_TOKENS,
+                ObjectRows.CLIENT_TOKENS,
                 (row, token) -> assertThat(rows.queued)
-                        .contains(new ReleaseTask.ClientTokenRow(Keys.numberOf(row), Keys.pieceEnd(row))));
-        rows.checkHead(Tables.DUE_RELEASES, new byte[] {2}, Tables.RELEASES_HEAD);
-        rows.checkHead(Tables.DUE_EXTENTS, new byte[] {1}, Tables.EXTENTS_HEAD);
+                        .contains(new ReleaseTask.ClientTokenRow(Keys.numberOf(row), ContentRows.pieceEnd(row))));
+        rows.checkHead(ReclaimRows.DUE_RELEASES, new byte[] {2}, ReclaimRows.RELEASES_HEAD);
+        rows.checkHead(ReclaimRows.DUE_EXTENTS, new byte[] {1}, ReclaimRows.EXTENTS_HEAD);
     }
 
     private <V> void each(Table<V> table, byte[] prefix, BiConsumer<byte[], V> action) {
@@ -72,22 +77,22 @@ final class RowInvariants {
         List<byte[]> keys = new ArrayList<>();
         Map<String, Long> nulls = new HashMap<>();
         Map<String, Long> markers = new HashMap<>();
-        each(Tables.OBJECTS, (row, version) -> {
+        each(ObjectRows.OBJECTS, (row, version) -> {
             assertThat(version.deleteMarker()).isFalse();
             use(version.content());
         });
-        each(Tables.VERSIONS, (row, version) -> {
-            assertThat(Keys.versionSequence(row)).isEqualTo(version.sequence());
+        each(ObjectRows.VERSIONS, (row, version) -> {
+            assertThat(ObjectRows.versionSequence(row)).isEqualTo(version.sequence());
             use(version.content());
             byte[] key = Keys.escapedKey(row);
-            StoredVersion current = reader.get(Tables.OBJECTS, Keys.object(bucket, key));
+            StoredVersion current = reader.get(ObjectRows.OBJECTS, ObjectRows.object(bucket, key));
             if (keys.isEmpty() || !Arrays.equals(keys.getLast(), key)) {
                 keys.add(key);
                 assertThat(current != null || version.deleteMarker())
                         .as("the newest version of a key is current, or a delete marker")
                         .isTrue();
                 if (current == null) {
-                    markers.put(Arrays.toString(Keys.object(bucket, key)), version.sequence());
+                    markers.put(Arrays.toString(ObjectRows.object(bucket, key)), version.sequence());
                 }
             }
             if (current != null) {
@@ -95,17 +100,17 @@ final class RowInvariants {
                 assertThat(current.nullVersion() && version.nullVersion()).isFalse();
             }
             if (version.nullVersion()) {
-                assertThat(nulls.put(Arrays.toString(Keys.object(bucket, key)), version.sequence()))
+                assertThat(nulls.put(Arrays.toString(ObjectRows.object(bucket, key)), version.sequence()))
                         .isNull();
             }
         });
         Map<String, Long> pointers = new HashMap<>();
-        each(Tables.NULL_VERSIONS, (row, sequence) -> pointers.put(Arrays.toString(row), sequence));
+        each(ObjectRows.NULL_VERSIONS, (row, sequence) -> pointers.put(Arrays.toString(row), sequence));
         assertThat(pointers).isEqualTo(nulls);
         pointers.clear();
-        each(Tables.MARKERS, (row, sequence) -> pointers.put(Arrays.toString(row), sequence));
+        each(ObjectRows.MARKERS, (row, sequence) -> pointers.put(Arrays.toString(row), sequence));
         assertThat(pointers).isEqualTo(markers);
-        each(Tables.RETIRED, (row, retired) -> {
+        each(ContentRows.RETIRED, (row, retired) -> {
             use(retired.content());
             assertThat(queued).contains(new ReleaseTask.RetiredContent(Keys.numberOf(row)));
         });
@@ -113,12 +118,12 @@ final class RowInvariants {
 
     private void checkParts() {
         Set<UploadId> uploads = new HashSet<>();
-        each(Tables.UPLOADS, (row, upload) -> uploads.add(Keys.uploadId(row)));
-        each(Tables.PARTS, (row, part) -> {
+        each(UploadRows.UPLOADS, (row, upload) -> uploads.add(UploadRows.uploadId(row)));
+        each(ContentRows.PARTS, (row, part) -> {
             use(part.content());
-            UploadId upload = Keys.partOf(row);
+            UploadId upload = ContentRows.partOf(row);
             assertThat(uploads.contains(upload)
-                            || reader.get(Tables.ASSEMBLIES, Keys.assembly(upload)) != null
+                            || reader.get(ContentRows.ASSEMBLIES, ContentRows.assembly(upload)) != null
                             || queued.contains(new ReleaseTask.UploadParts(upload)))
                     .as("a part belongs to something")
                     .isTrue();
@@ -129,17 +134,17 @@ final class RowInvariants {
         Map<Content.Chain, Long> counted = new HashMap<>();
         List<byte[]> keys = new ArrayList<>();
         List<StoredPiece> pieces = new ArrayList<>();
-        each(Tables.PIECES, (row, piece) -> {
+        each(ContentRows.PIECES, (row, piece) -> {
             keys.add(row);
             pieces.add(piece);
         });
         for (int i = 0; i < keys.size(); i++) {
             long chain = Keys.numberOf(keys.get(i));
-            long end = Keys.pieceEnd(keys.get(i));
+            long end = ContentRows.pieceEnd(keys.get(i));
             StoredPiece piece = pieces.get(i);
             boolean first = i == 0 || Keys.numberOf(keys.get(i - 1)) != chain;
             boolean last = i + 1 == keys.size() || Keys.numberOf(keys.get(i + 1)) != chain;
-            assertThat(piece.offset()).isEqualTo(first ? 0 : Keys.pieceEnd(keys.get(i - 1)));
+            assertThat(piece.offset()).isEqualTo(first ? 0 : ContentRows.pieceEnd(keys.get(i - 1)));
             assertThat(ContentReader.length(reader, piece.content())).isEqualTo(end - piece.offset());
             use(piece.content());
             if (piece.references() > 0) {
@@ -175,15 +180,15 @@ final class RowInvariants {
         each(
                 queue,
                 part,
-                (row, value) -> assertThat(Keys.dueMillis(row)).isGreaterThanOrEqualTo(head == null ? 0 : head));
+                (row, value) -> assertThat(ReclaimRows.dueMillis(row)).isGreaterThanOrEqualTo(head == null ? 0 : head));
     }
 
     private void checkUses() {
         Map<ExtentId, Long> counted = new HashMap<>();
         Set<ExtentId> due = new HashSet<>();
-        each(Tables.DUE_EXTENTS, new byte[] {1}, (row, slice) -> due.add(slice.extent()));
-        each(Tables.EXTENTS, (row, extent) -> {
-            ExtentId id = Keys.extentId(row);
+        each(ReclaimRows.DUE_EXTENTS, new byte[] {1}, (row, slice) -> due.add(slice.extent()));
+        each(ContentRows.EXTENTS, (row, extent) -> {
+            ExtentId id = ContentRows.extentId(row);
             if (extent.references() > 0) {
                 counted.put(id, extent.references());
             }
@@ -191,12 +196,12 @@ final class RowInvariants {
         });
         assertThat(counted).isEqualTo(extentUses);
         for (ExtentId id : due) {
-            StoredExtent extent = reader.get(Tables.EXTENTS, Keys.extent(id));
+            StoredExtent extent = reader.get(ContentRows.EXTENTS, ContentRows.extent(id));
             assertThat(extent).isNotNull();
         }
         Map<UploadId, Long> assemblies = new HashMap<>();
-        each(Tables.ASSEMBLIES, (row, assembly) -> {
-            UploadId upload = Keys.uploadId(row);
+        each(ContentRows.ASSEMBLIES, (row, assembly) -> {
+            UploadId upload = UploadRows.uploadId(row);
             if (assembly.references() > 0) {
                 assemblies.put(upload, assembly.references());
             } else {
@@ -205,7 +210,7 @@ final class RowInvariants {
         });
         assertThat(assemblies).isEqualTo(assemblyUses);
         Map<Long, Long> inline = new HashMap<>();
-        each(Tables.INLINE, (row, bytes) -> inline.put(Keys.numberOf(row), 1L));
+        each(ContentRows.INLINE, (row, bytes) -> inline.put(Keys.numberOf(row), 1L));
         assertThat(inline).isEqualTo(inlineUses);
     }
 }

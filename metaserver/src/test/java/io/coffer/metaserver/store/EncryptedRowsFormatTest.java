@@ -9,30 +9,34 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketEncryption;
-import io.coffer.common.metadata.BucketSetting;
-import io.coffer.common.metadata.BucketSettings;
-import io.coffer.common.metadata.Encryption;
-import io.coffer.common.metadata.ExtentSlice;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.PartitionRef;
-import io.coffer.common.metadata.Payload;
-import io.coffer.common.metadata.Seal;
-import io.coffer.common.metadata.SealRenewal;
-import io.coffer.common.metadata.SealTable;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.encryption.BucketEncryption;
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.encryption.RenewSeals;
+import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.metadata.encryption.SealRenewal;
+import io.coffer.common.metadata.encryption.SealTable;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.CommandBatchCodec;
-import io.coffer.metaserver.model.Content;
-import io.coffer.metaserver.model.StoredBucket;
-import io.coffer.metaserver.model.StoredFence;
-import io.coffer.metaserver.model.StoredPart;
-import io.coffer.metaserver.model.StoredRun;
-import io.coffer.metaserver.model.StoredVersion;
+import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.StoredBucket;
+import io.coffer.metaserver.state.content.Content;
+import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.StoredFence;
+import io.coffer.metaserver.state.content.StoredPart;
+import io.coffer.metaserver.state.content.StoredRun;
+import io.coffer.metaserver.state.object.ObjectRows;
+import io.coffer.metaserver.state.object.StoredVersion;
 import io.coffer.proto.metadata.ValueMessages;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -70,17 +74,17 @@ class EncryptedRowsFormatTest {
         return Stream.of(
                 new Golden<>(
                         "version in a sealed extent",
-                        Tables.VERSIONS,
+                        ObjectRows.VERSIONS,
                         version(MANAGED, 1000, new StoredRun.InExtent(SLICE)),
                         "090100ceeeb540060020959aef3a2a10d41d8cd98f00b204e9800998ecf8427e30e807521632140802120361726e1a097b2261223a2262227d200162260a240a120901000000000000001102000000000000001005180120f80730e807a20103010009"),
                 new Golden<>(
                         "version in sealed inline bytes, of which it is a part",
-                        Tables.OBJECTS,
+                        ObjectRows.OBJECTS,
                         version(Encryption.STORE_KEY, 5, new StoredRun.InlineRow(9, 26, 3, 5, SEAL)),
                         "090100ceeeb540060020959aef3a2a10d41d8cd98f00b204e9800998ecf8427e300552043202080162171109000000000000001805a20103010009a80103b0011a"),
                 new Golden<>(
                         "part with a customer's key",
-                        Tables.PARTS,
+                        ContentRows.PARTS,
                         new StoredPart(
                                 "d41d8cd98f00b204e9800998ecf8427e",
                                 1000,
@@ -88,10 +92,10 @@ class EncryptedRowsFormatTest {
                                 null,
                                 new Content.Runs(List.of(new StoredRun.InExtent(SLICE)))),
                         "0a10d41d8cd98f00b204e9800998ecf8427e10e80718012a260a240a120901000000000000001102000000000000001005180120f80730e807a20103010009"),
-                new Golden<>("fence", Tables.SEAL_FENCES, new StoredFence(3, 5), "08031005"),
+                new Golden<>("fence", ContentRows.SEAL_FENCES, new StoredFence(3, 5), "08031005"),
                 new Golden<>(
                         "bucket with encryption",
-                        Tables.BUCKETS,
+                        BucketRows.BUCKETS,
                         new StoredBucket(
                                 new Bucket(
                                         BUCKET,
@@ -155,11 +159,11 @@ class EncryptedRowsFormatTest {
                                         partition,
                                         Encryption.STORE_KEY,
                                         new Payload.Inline(ByteBuffer.wrap(new byte[] {7, 8}), SEAL)),
-                                new SystemCommand.SetBucketSetting(
+                                new BucketCommand.SetBucketSetting(
                                         BUCKET,
                                         new BucketSetting.Encrypted(new BucketEncryption(
                                                 null, "", false, BucketEncryption.Blocked.NOTHING_BLOCKED))),
-                                new SystemCommand.SetBucketSetting(BUCKET, new BucketSetting.Encrypted(null)))
+                                new BucketCommand.SetBucketSetting(BUCKET, new BucketSetting.Encrypted(null)))
                         .map(command -> new CommandBatch.Envelope(new RequestId(1, 2), command))
                         .toList());
     }
@@ -178,9 +182,7 @@ class EncryptedRowsFormatTest {
         return new CommandBatch(
                 1,
                 0,
-                Stream.of(
-                                new BucketCommand.RenewSeals(key, 2, List.of()),
-                                new BucketCommand.RenewSeals(key, 3, List.of(renewal)))
+                Stream.of(new RenewSeals(key, 2, List.of()), new RenewSeals(key, 3, List.of(renewal)))
                         .map(command -> new CommandBatch.Envelope(new RequestId(1, 2), command))
                         .toList());
     }
@@ -200,8 +202,8 @@ class EncryptedRowsFormatTest {
                 .containsExactly("0 NO_TABLE", "1 OBJECTS", "2 VERSIONS", "3 UPLOADS", "4 PARTS", "5 PIECES");
     }
 
-    private static BucketCommand.PutObject put(PartitionRef partition, Encryption encryption, Payload payload) {
-        return new BucketCommand.PutObject(
+    private static ObjectCommand.PutObject put(PartitionRef partition, Encryption encryption, Payload payload) {
+        return new ObjectCommand.PutObject(
                 partition,
                 "k",
                 OWNER,

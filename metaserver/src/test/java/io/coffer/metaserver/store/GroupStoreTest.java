@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.object.ObjectRows;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -50,7 +52,7 @@ class GroupStoreTest {
     private void commit(long number) {
         Transaction tx = store.begin();
         tx.put(Tables.NUMBERS, KEY, number);
-        tx.put(Tables.NULL_VERSIONS, KEY, number);
+        tx.put(ObjectRows.NULL_VERSIONS, KEY, number);
         store.commit(tx, new AppliedIndex(1, number));
     }
 
@@ -58,7 +60,7 @@ class GroupStoreTest {
         assertThat(store.applied()).isEqualTo(new AppliedIndex(1, number));
         try (Snapshot snapshot = store.snapshot()) {
             assertThat(snapshot.get(Tables.NUMBERS, KEY)).isEqualTo(number);
-            assertThat(snapshot.get(Tables.NULL_VERSIONS, KEY)).isEqualTo(number);
+            assertThat(snapshot.get(ObjectRows.NULL_VERSIONS, KEY)).isEqualTo(number);
         }
     }
 
@@ -99,8 +101,8 @@ class GroupStoreTest {
         for (int i = 1; i <= 200; i++) {
             Transaction tx = store.begin();
             tx.put(Tables.NUMBERS, KEY, (long) i);
-            tx.put(Tables.NULL_VERSIONS, KEY, (long) i);
-            tx.put(Tables.INLINE, Keys.number(i), java.nio.ByteBuffer.wrap(large));
+            tx.put(ObjectRows.NULL_VERSIONS, KEY, (long) i);
+            tx.put(ContentRows.INLINE, Keys.number(i), java.nio.ByteBuffer.wrap(large));
             store.commit(tx, new AppliedIndex(1, i));
         }
         store.abandon();
@@ -109,8 +111,8 @@ class GroupStoreTest {
         assertThat(at).isBetween(1L, 200L);
         assertAt(store, at);
         try (Snapshot snapshot = store.snapshot()) {
-            assertThat(snapshot.get(Tables.INLINE, Keys.number(at))).isNotNull();
-            assertThat(snapshot.get(Tables.INLINE, Keys.number(at + 1))).isNull();
+            assertThat(snapshot.get(ContentRows.INLINE, Keys.number(at))).isNotNull();
+            assertThat(snapshot.get(ContentRows.INLINE, Keys.number(at + 1))).isNull();
         }
     }
 
@@ -134,7 +136,7 @@ class GroupStoreTest {
     void aSnapshotStaysAsItWas() {
         commit(1);
         try (Snapshot snapshot = store.snapshot();
-                Rows<Long> rows = snapshot.scan(Tables.NULL_VERSIONS, new byte[0], null)) {
+                Rows<Long> rows = snapshot.scan(ObjectRows.NULL_VERSIONS, new byte[0], null)) {
             commit(2);
             assertThat(snapshot.get(Tables.NUMBERS, KEY)).isEqualTo(1);
             assertThat(rows.value()).isEqualTo(1);
@@ -145,16 +147,16 @@ class GroupStoreTest {
     void rangesAreDeletedBeforeRowsArePut() {
         Transaction tx = store.begin();
         for (int i = 0; i < 10; i++) {
-            tx.put(Tables.NULL_VERSIONS, new byte[] {(byte) i}, (long) i);
+            tx.put(ObjectRows.NULL_VERSIONS, new byte[] {(byte) i}, (long) i);
         }
         store.commit(tx, new AppliedIndex(1, 1));
         tx = store.begin();
-        tx.put(Tables.NULL_VERSIONS, new byte[] {4}, 44L);
-        tx.deleteRange(Tables.NULL_VERSIONS, new byte[] {2}, new byte[] {8});
+        tx.put(ObjectRows.NULL_VERSIONS, new byte[] {4}, 44L);
+        tx.deleteRange(ObjectRows.NULL_VERSIONS, new byte[] {2}, new byte[] {8});
         store.commit(tx, new AppliedIndex(1, 2));
         List<Long> found = new java.util.ArrayList<>();
         try (Snapshot snapshot = store.snapshot();
-                Rows<Long> rows = snapshot.scan(Tables.NULL_VERSIONS, new byte[0], null)) {
+                Rows<Long> rows = snapshot.scan(ObjectRows.NULL_VERSIONS, new byte[0], null)) {
             for (; rows.valid(); rows.next()) {
                 found.add(rows.value());
             }
@@ -222,13 +224,13 @@ class GroupStoreTest {
 
     private void commitBody(long id, byte[] body) {
         Transaction tx = store.begin();
-        tx.put(Tables.INLINE, Keys.number(id), ByteBuffer.wrap(body));
+        tx.put(ContentRows.INLINE, Keys.number(id), ByteBuffer.wrap(body));
         store.commit(tx, new AppliedIndex(1, id));
     }
 
     private @Nullable ByteBuffer bodyInMemory(long id) {
         try (Snapshot memory = store.memory()) {
-            return memory.get(Tables.INLINE, Keys.number(id));
+            return memory.get(ContentRows.INLINE, Keys.number(id));
         }
     }
 
@@ -242,7 +244,7 @@ class GroupStoreTest {
         store = open("store");
         assertThatThrownBy(() -> bodyInMemory(1)).isInstanceOf(NotInMemoryException.class);
         try (Snapshot all = store.snapshot()) {
-            assertThat(all.get(Tables.INLINE, Keys.number(1))).isEqualTo(ByteBuffer.wrap(body));
+            assertThat(all.get(ContentRows.INLINE, Keys.number(1))).isEqualTo(ByteBuffer.wrap(body));
         }
         assertThat(bodyInMemory(1)).isEqualTo(ByteBuffer.wrap(body));
     }

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionSettings;
-import io.coffer.metaserver.model.StoredPartition;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.StoredPartition;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
@@ -48,14 +49,14 @@ class KnownPartitionsTest {
 
     private void commit(long number) {
         Transaction tx = store.begin();
-        tx.put(Tables.PARTITIONS, Keys.partition(ID), row(number));
+        tx.put(BucketRows.PARTITIONS, Keys.partition(ID), row(number));
         tx.put(Tables.NUMBERS, BESIDE, number);
         store.commit(tx, new AppliedIndex(1, number));
     }
 
     private static @Nullable StoredPartition now(GroupStore store) {
         try (Snapshot snapshot = store.snapshot()) {
-            return snapshot.partition(ID);
+            return snapshot.partition(BucketRows.PARTITIONS, ID);
         }
     }
 
@@ -65,11 +66,11 @@ class KnownPartitionsTest {
         commit(1);
         try (Snapshot before = store.snapshot();
                 Snapshot unread = store.memory()) {
-            assertThat(before.partition(ID)).isEqualTo(row(1));
+            assertThat(before.partition(BucketRows.PARTITIONS, ID)).isEqualTo(row(1));
             commit(2);
             assertThat(now(store)).isEqualTo(row(2));
-            assertThat(before.partition(ID)).isEqualTo(row(1));
-            assertThat(unread.partition(ID)).isEqualTo(row(1));
+            assertThat(before.partition(BucketRows.PARTITIONS, ID)).isEqualTo(row(1));
+            assertThat(unread.partition(BucketRows.PARTITIONS, ID)).isEqualTo(row(1));
             assertThat(now(store)).isEqualTo(row(2));
         }
     }
@@ -78,13 +79,13 @@ class KnownPartitionsTest {
     void aTransactionSeesItsOwnChangeAndNobodyElseDoes() {
         commit(1);
         Transaction tx = store.begin();
-        assertThat(tx.partition(ID)).isEqualTo(row(1));
+        assertThat(tx.partition(BucketRows.PARTITIONS, ID)).isEqualTo(row(1));
         int mark = tx.mark();
-        tx.put(Tables.PARTITIONS, Keys.partition(ID), row(2));
-        assertThat(tx.partition(ID)).isEqualTo(row(2));
+        tx.put(BucketRows.PARTITIONS, Keys.partition(ID), row(2));
+        assertThat(tx.partition(BucketRows.PARTITIONS, ID)).isEqualTo(row(2));
         assertThat(now(store)).isEqualTo(row(1));
         tx.rollback(mark);
-        assertThat(tx.partition(ID)).isEqualTo(row(1));
+        assertThat(tx.partition(BucketRows.PARTITIONS, ID)).isEqualTo(row(1));
     }
 
     @Test
@@ -95,7 +96,7 @@ class KnownPartitionsTest {
         Thread reader = Thread.ofPlatform().start(() -> {
             while (!over.get()) {
                 try (Snapshot snapshot = store.snapshot()) {
-                    StoredPartition partition = snapshot.partition(ID);
+                    StoredPartition partition = snapshot.partition(BucketRows.PARTITIONS, ID);
                     Long beside = snapshot.get(Tables.NUMBERS, BESIDE);
                     if (partition == null || beside == null || partition.uploadsAfter() != beside) {
                         differed.set(true);

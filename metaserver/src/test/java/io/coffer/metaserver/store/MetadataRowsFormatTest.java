@@ -22,46 +22,56 @@ import io.coffer.common.id.RequestId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.AccessControlList;
-import io.coffer.common.metadata.Account;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketSettings;
-import io.coffer.common.metadata.DocumentKind;
-import io.coffer.common.metadata.ExtentSlice;
-import io.coffer.common.metadata.JoinToken;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.ObjectLock;
-import io.coffer.common.metadata.ObjectOwnership;
-import io.coffer.common.metadata.Partition;
-import io.coffer.common.metadata.PartitionSettings;
-import io.coffer.common.metadata.PublicAccessBlock;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.RetentionMode;
-import io.coffer.common.metadata.StoredChecksum;
-import io.coffer.common.metadata.VersionLock;
-import io.coffer.common.metadata.Versioning;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketDocumentReply;
+import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
+import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.cluster.JoinToken;
+import io.coffer.common.metadata.object.CompleteReply;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.metaserver.command.Outcome;
-import io.coffer.metaserver.model.Allocators;
-import io.coffer.metaserver.model.Content;
-import io.coffer.metaserver.model.DiskReport;
-import io.coffer.metaserver.model.PartLayout;
-import io.coffer.metaserver.model.ReleaseTask;
-import io.coffer.metaserver.model.Retired;
-import io.coffer.metaserver.model.StoredAccount;
-import io.coffer.metaserver.model.StoredAssembly;
-import io.coffer.metaserver.model.StoredBucket;
-import io.coffer.metaserver.model.StoredExtent;
-import io.coffer.metaserver.model.StoredPart;
-import io.coffer.metaserver.model.StoredPartition;
-import io.coffer.metaserver.model.StoredPiece;
-import io.coffer.metaserver.model.StoredPurge;
-import io.coffer.metaserver.model.StoredRun;
-import io.coffer.metaserver.model.StoredToken;
-import io.coffer.metaserver.model.StoredUpload;
-import io.coffer.metaserver.model.StoredVersion;
-import io.coffer.metaserver.model.Usage;
+import io.coffer.metaserver.state.account.AccountRows;
+import io.coffer.metaserver.state.account.StoredAccount;
+import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.StoredBucket;
+import io.coffer.metaserver.state.bucket.StoredPartition;
+import io.coffer.metaserver.state.bucket.StoredPurge;
+import io.coffer.metaserver.state.bucket.Usage;
+import io.coffer.metaserver.state.cluster.Allocators;
+import io.coffer.metaserver.state.cluster.ClusterRows;
+import io.coffer.metaserver.state.cluster.DiskReport;
+import io.coffer.metaserver.state.content.Content;
+import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.PartLayout;
+import io.coffer.metaserver.state.content.ReclaimRows;
+import io.coffer.metaserver.state.content.ReleaseTask;
+import io.coffer.metaserver.state.content.Retired;
+import io.coffer.metaserver.state.content.StoredAssembly;
+import io.coffer.metaserver.state.content.StoredExtent;
+import io.coffer.metaserver.state.content.StoredPart;
+import io.coffer.metaserver.state.content.StoredPiece;
+import io.coffer.metaserver.state.content.StoredRun;
+import io.coffer.metaserver.state.object.ObjectRows;
+import io.coffer.metaserver.state.object.StoredToken;
+import io.coffer.metaserver.state.object.StoredVersion;
+import io.coffer.metaserver.state.upload.StoredUpload;
+import io.coffer.metaserver.state.upload.UploadRows;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -107,20 +117,20 @@ class MetadataRowsFormatTest {
                 new Golden<>(
                         "applied request",
                         Tables.REQUESTS,
-                        new Outcome.Applied(new Reply.PutReply(new VersionId(SEQUENCE), true, 1_760_000_000_000L)),
+                        new Outcome.Applied(new PutReply(new VersionId(SEQUENCE), true, 1_760_000_000_000L)),
                         "0a160a145a12090100ceeeb54006001001188080b3c19c33"),
-                new Golden<>("present", Tables.DUE_RELEASES, true, ""),
-                new Golden<>("allocators", Tables.ALLOCATORS, new Allocators(3, 4, 5, 300), "08031004180520ac02"),
+                new Golden<>("present", ReclaimRows.DUE_RELEASES, true, ""),
+                new Golden<>("allocators", ClusterRows.ALLOCATORS, new Allocators(3, 4, 5, 300), "08031004180520ac02"),
                 new Golden<>(
                         "account",
-                        Tables.ACCOUNTS,
+                        AccountRows.ACCOUNTS,
                         new StoredAccount(
                                 new Account(OWNER, "c0ffee", "root", "r@example.com", true, true, 1_760_000_000_000L),
                                 2),
                         "0a2d08959aef3a12066330666665651a04726f6f74220d72406578616d706c652e636f6d28013001388080b3c19c331002"),
                 new Golden<>(
                         "bucket",
-                        Tables.BUCKETS,
+                        BucketRows.BUCKETS,
                         new StoredBucket(
                                 new Bucket(
                                         BUCKET,
@@ -136,7 +146,7 @@ class MetadataRowsFormatTest {
                         "0a380807120650686f746f7318959aef3a220965752d776573742d31288080b3c19c333001380142097265706c6963612d334a06080320012801120670686f746f73"),
                 new Golden<>(
                         "bucket with settings",
-                        Tables.BUCKETS,
+                        BucketRows.BUCKETS,
                         new StoredBucket(
                                 new Bucket(
                                         BUCKET,
@@ -160,12 +170,12 @@ class MetadataRowsFormatTest {
                         "0a3b080712016218959aef3a22017228013001380152260809100518062208080112040801180728023204080118013801420408011009420408051008120162"),
                 new Golden<>(
                         "document of a bucket",
-                        Tables.BUCKET_DOCUMENTS,
-                        new Reply.BucketDocumentReply(9, ByteBuffer.wrap(new byte[] {1, 2})),
+                        BucketRows.BUCKET_DOCUMENTS,
+                        new BucketDocumentReply(9, ByteBuffer.wrap(new byte[] {1, 2})),
                         "080912020102"),
                 new Golden<>(
                         "node",
-                        Tables.NODES,
+                        ClusterRows.NODES,
                         new Node(
                                 new NodeId(ID),
                                 Node.Role.METASERVER,
@@ -178,12 +188,12 @@ class MetadataRowsFormatTest {
                         "0a1209776655443322110011ffeeddccbbaa99881205612f312f781a03783a3120012a066d6574612d313203783a3238024001"),
                 new Golden<>(
                         "disk",
-                        Tables.DISKS,
+                        ClusterRows.DISKS,
                         new Disk(new DiskId(ID), new NodeId(ID), "/d", Disk.State.READ_ONLY, 1 << 20, 77),
                         "0a1209776655443322110011ffeeddccbbaa9988121209776655443322110011ffeeddccbbaa99881a022f64200128808040304d"),
                 new Golden<>(
                         "volume",
-                        Tables.VOLUMES,
+                        ClusterRows.VOLUMES,
                         new Volume(
                                 new VolumeId(5),
                                 9,
@@ -201,29 +211,29 @@ class MetadataRowsFormatTest {
                         "080510091a097265706c6963612d3222020802280132280a1209776655443322110011ffeeddccbbaa9988121209776655443322110011ffeeddccbbaa998832540a1209776655443322110011ffeeddccbbaa998812120901000000000000001102000000000000001801221209776655443322110011ffeeddccbbaa99882a120903000000000000001104000000000000003001"),
                 new Golden<>(
                         "metadata group",
-                        Tables.GROUPS,
+                        ClusterRows.GROUPS,
                         new MetadataGroup(new GroupId(2), List.of(new NodeId(ID), new NodeId(new UUID(1, 2)))),
                         "0802121209776655443322110011ffeeddccbbaa99881212090100000000000000110200000000000000"),
                 new Golden<>(
                         "metadata group with a member behind",
-                        Tables.GROUPS,
+                        ClusterRows.GROUPS,
                         new MetadataGroup(new GroupId(2), List.of(new NodeId(ID)), true, List.of(new NodeId(ID))),
                         "0802121209776655443322110011ffeeddccbbaa9988180122120977665544332211"
                                 + "0011ffeeddccbbaa9988"),
                 new Golden<>(
                         "removed node",
-                        Tables.REMOVED_NODES,
+                        ClusterRows.REMOVED_NODES,
                         new RemovedNode(new NodeId(ID), 1_760_000_000_000L),
                         "0a1209776655443322110011ffeeddccbbaa9988108080b3c19c33"),
-                new Golden<>("member marks", Tables.MEMBER_MARKS, 7L, "0000000000000007"),
+                new Golden<>("member marks", ClusterRows.MEMBER_MARKS, 7L, "0000000000000007"),
                 new Golden<>(
                         "disk report",
-                        Tables.DISK_REPORTS,
+                        ClusterRows.DISK_REPORTS,
                         new DiskReport(300, 1_760_000_000_000L),
                         "08ac02108080b3c19c33"),
                 new Golden<>(
                         "join token",
-                        Tables.TOKENS,
+                        ClusterRows.TOKENS,
                         new JoinToken(
                                 "t1",
                                 Node.Role.GATEWAY,
@@ -234,12 +244,12 @@ class MetadataRowsFormatTest {
                         "0a02743110021a020102208080b3c19c332a1209776655443322110011ffeeddccbbaa9988320103"),
                 new Golden<>(
                         "document",
-                        Tables.DOCUMENTS,
-                        new Reply.DocumentReply("authority", 3, ByteBuffer.wrap(new byte[] {1, 2})),
+                        ClusterRows.DOCUMENTS,
+                        new DocumentReply("authority", 3, ByteBuffer.wrap(new byte[] {1, 2})),
                         "0a09617574686f7269747910031a020102"),
                 new Golden<>(
                         "partition",
-                        Tables.PARTITIONS,
+                        BucketRows.PARTITIONS,
                         new StoredPartition(
                                 BUCKET,
                                 new Partition(new PartitionId(3), "a", "b", new GroupId(1), 2),
@@ -249,20 +259,23 @@ class MetadataRowsFormatTest {
                         "0807120c08031201611a01622001280218012063"),
                 new Golden<>(
                         "partition with settings",
-                        Tables.PARTITIONS,
+                        BucketRows.PARTITIONS,
                         new StoredPartition(
                                 BUCKET, new Partition(new PartitionId(3), "", "", new GroupId(1), 1), false, 0, LOCKED),
                         "080712060803200128012a0e0801120808011204080118071806"),
                 new Golden<>(
-                        "counters", Tables.COUNTERS, new Usage(1, 2, 3, 4, 500, 600), "080110021803200428f40330d804"),
+                        "counters",
+                        BucketRows.COUNTERS,
+                        new Usage(1, 2, 3, 4, 500, 600),
+                        "080110021803200428f40330d804"),
                 new Golden<>(
                         "inline version",
-                        Tables.OBJECTS,
+                        ObjectRows.OBJECTS,
                         inline(),
                         "090100ceeeb5400600100120959aef3a2a10d41d8cd98f00b204e9800998ecf8427e3003420a080210011a04000000014a0b5354414e444152445f494152250a130a0c636f6e74656e742d747970651203612f6212060a016112013212060a017a120131590200ceeeb5400600"),
                 new Golden<>(
                         "locked version with tags",
-                        Tables.VERSIONS,
+                        ObjectRows.VERSIONS,
                         inline().withAttributes(new ObjectAttributes(
                                 Map.of(),
                                 Map.of(),
@@ -272,7 +285,7 @@ class MetadataRowsFormatTest {
                         "090100ceeeb5400600100120959aef3a2a10d41d8cd98f00b204e9800998ecf8427e3003420a080210011a0400000001521d1a060a01611201311a060a0162120132220b08011080f0cc86a6371801590200ceeeb5400600"),
                 new Golden<>(
                         "version with an access control list",
-                        Tables.VERSIONS,
+                        ObjectRows.VERSIONS,
                         inline().withAttributes(ObjectAttributes.EMPTY.withAcl(new AccessControlList(List.of(
                                 new AccessControlList.Grant(
                                         new AccessControlList.Grantee.User("c"), AccessControlList.Permission.READ),
@@ -282,56 +295,56 @@ class MetadataRowsFormatTest {
                         "090100ceeeb5400600100120959aef3a2a10d41d8cd98f00b204e9800998ecf8427e3003420a080210011a0400000001520f2a0d0a050a016318010a0410011805590200ceeeb5400600"),
                 new Golden<>(
                         "extent version",
-                        Tables.VERSIONS,
+                        ObjectRows.VERSIONS,
                         runs(),
                         "090100ceeeb540060020959aef3a30948040621e0a1c0a1209341200c02cc8990111aa55aa55aa55aa55100518012080804062220a200a1209341200c02cc8990111aa55aa55aa55aa551005180120808040280a3014720a6f746865722d666f726d"),
                 new Golden<>(
                         "assembled version",
-                        Tables.OBJECTS,
+                        ObjectRows.OBJECTS,
                         assembled(),
                         "090100ceeeb540060020959aef3a2a10d41d8cd98f00b204e9800998ecf8427e309180c0a5c30138904e6a1209efcdab8967452301118877665544332211"),
                 new Golden<>(
                         "chained version",
-                        Tables.OBJECTS,
+                        ObjectRows.OBJECTS,
                         chained(),
                         "090100ceeeb540060020959aef3a30838040722264343164386364393866303062323034653938303039393865636638343237652d32ca010f090000ceeeb5400600108380401802"),
                 new Golden<>(
                         "piece",
-                        Tables.PIECES,
+                        ContentRows.PIECES,
                         new StoredPiece(3, new Content.Runs(List.of(new StoredRun.InExtent(WHOLE))), 1),
                         "0803121e0a1c0a1209341200c02cc8990111aa55aa55aa55aa5510051801208080402001"),
                 new Golden<>(
                         "piece of parts",
-                        Tables.PIECES,
+                        ContentRows.PIECES,
                         new StoredPiece(0, new Content.Assembly(UPLOAD), 0),
                         "1a1209efcdab8967452301118877665544332211"),
                 new Golden<>(
                         "client token",
-                        Tables.CLIENT_TOKENS,
+                        ObjectRows.CLIENT_TOKENS,
                         new StoredToken(
                                 ByteBuffer.wrap(new byte[] {1, 2}),
-                                new Reply.PutReply(new VersionId(SEQUENCE), true, 1_760_000_000_000L)),
+                                new PutReply(new VersionId(SEQUENCE), true, 1_760_000_000_000L)),
                         "0a0201021212090100ceeeb54006001001188080b3c19c33"),
                 new Golden<>(
                         "purge",
-                        Tables.PURGES,
+                        BucketRows.PURGES,
                         new StoredPurge(1_760_000_000_000L, 2, 3, 4, true),
                         "088080b3c19c331002180320042801"),
                 new Golden<>(
                         "retired chain",
-                        Tables.RETIRED,
+                        ContentRows.RETIRED,
                         new Retired(BUCKET, "a", new Content.Chain(SEQUENCE - 1, 3, 1)),
                         "08071201612a0d090000ceeeb540060010031801"),
                 new Golden<>(
                         "delete marker",
-                        Tables.VERSIONS,
+                        ObjectRows.VERSIONS,
                         StoredVersion.deleteMarker(SEQUENCE, true, OWNER),
                         "090100ceeeb54006001001180120959aef3a"),
-                new Golden<>("null version", Tables.NULL_VERSIONS, SEQUENCE, "090100ceeeb5400600"),
-                new Golden<>("newest marker", Tables.MARKERS, SEQUENCE, "090100ceeeb5400600"),
+                new Golden<>("null version", ObjectRows.NULL_VERSIONS, SEQUENCE, "090100ceeeb5400600"),
+                new Golden<>("newest marker", ObjectRows.MARKERS, SEQUENCE, "090100ceeeb5400600"),
                 new Golden<>(
                         "upload",
-                        Tables.UPLOADS,
+                        UploadRows.UPLOADS,
                         new StoredUpload(
                                 SEQUENCE,
                                 OWNER,
@@ -344,7 +357,7 @@ class MetadataRowsFormatTest {
                         "090100ceeeb540060010959aef3a1a150a130a0c636f6e74656e742d747970651203612f622003280130023880808005"),
                 new Golden<>(
                         "upload for somebody else",
-                        Tables.UPLOADS,
+                        UploadRows.UPLOADS,
                         new StoredUpload(
                                 SEQUENCE,
                                 OWNER,
@@ -357,7 +370,7 @@ class MetadataRowsFormatTest {
                         "090100ceeeb540060010959aef3a1a150a130a0c636f6e74656e742d747970651203612f6220032801300238808080054001"),
                 new Golden<>(
                         "part",
-                        Tables.PARTS,
+                        ContentRows.PARTS,
                         new StoredPart(
                                 MD5,
                                 1 << 20,
@@ -368,21 +381,24 @@ class MetadataRowsFormatTest {
                         "0a10d41d8cd98f00b204e9800998ecf8427e10808040188080b3c19c33220a080110011a04000000012a1e0a1c0a1209341200c02cc8990111aa55aa55aa55aa551005180120808040"),
                 new Golden<>(
                         "assembly",
-                        Tables.ASSEMBLIES,
+                        ContentRows.ASSEMBLIES,
                         new StoredAssembly(
                                 1,
                                 new PartLayout(List.of(
                                         new PartLayout.Group(1, 9999, 5 << 20), new PartLayout.Group(10_000, 1, 17))),
                                 BUCKET,
                                 "a/b",
-                                new Reply.CompleteReply(
+                                new CompleteReply(
                                         new VersionId(SEQUENCE), false, MD5 + "-10000", 52_423_557_137L, 1, null)),
                         "0801120a0801108f4e188080c002120708904e1001181118072203612f622a3a090100ceeeb54006001a2664343164386364393866303062323034653938303039393865636638343237652d3130303030209180c0a5c3012801"),
                 new Golden<>(
-                        "extent", Tables.EXTENTS, new StoredExtent(new VolumeId(5), 1 << 20, 2, 0), "0805108080401802"),
+                        "extent",
+                        ContentRows.EXTENTS,
+                        new StoredExtent(new VolumeId(5), 1 << 20, 2, 0),
+                        "0805108080401802"),
                 new Golden<>(
                         "retired",
-                        Tables.RETIRED,
+                        ContentRows.RETIRED,
                         new Retired(
                                 BUCKET,
                                 "a",
@@ -392,7 +408,7 @@ class MetadataRowsFormatTest {
                         "08071201611a220a200a1209341200c02cc8990111aa55aa55aa55aa551005180120808040280a30141a0b110100ceeeb54006001803"),
                 new Golden<>(
                         "due extent",
-                        Tables.DUE_EXTENTS,
+                        ReclaimRows.DUE_EXTENTS,
                         WHOLE,
                         "0a1209341200c02cc8990111aa55aa55aa55aa551005180120808040"));
     }
@@ -481,8 +497,9 @@ class MetadataRowsFormatTest {
 
     @Test
     void aSummaryIsAVersionWithoutWhatListingsDoNotShow() {
-        StoredVersion summary =
-                Tables.OBJECT_SUMMARIES.decoder().decode(Tables.OBJECTS.codec().encode(inline()));
+        StoredVersion summary = ObjectRows.OBJECT_SUMMARIES
+                .decoder()
+                .decode(ObjectRows.OBJECTS.codec().encode(inline()));
         assertThat(summary.attributes())
                 .isEqualTo(new ObjectAttributes(Map.of("x-amz-storage-class", "STANDARD_IA"), Map.of()));
         assertThat(summary.content()).isEqualTo(Content.EMPTY);
@@ -492,46 +509,47 @@ class MetadataRowsFormatTest {
 
     @Test
     void keysHaveTheirBytes() {
-        assertKey(Keys.object(BUCKET, "a\u0000é"), "000000000000000761" + "00" + "c3a9");
+        assertKey(ObjectRows.object(BUCKET, "a\u0000é"), "000000000000000761" + "00" + "c3a9");
         assertKey(
-                Keys.version(BUCKET, Keys.utf8("a\u0000b"), SEQUENCE),
+                ObjectRows.version(BUCKET, Keys.utf8("a\u0000b"), SEQUENCE),
                 "0000000000000007" + "61" + "00ff" + "62" + "0001" + "fff9bf4a1131fffe");
         assertKey(
-                Keys.upload(BUCKET, Keys.utf8("a"), UPLOAD),
+                UploadRows.upload(BUCKET, Keys.utf8("a"), UPLOAD),
                 "0000000000000007" + "61" + "0001" + "0123456789abcdef" + "1122334455667788");
-        assertKey(Keys.part(UPLOAD, 10_000), "0123456789abcdef" + "1122334455667788" + "00002710");
-        assertKey(Keys.extent(EXTENT), "0199c82cc0001234" + "55aa55aa55aa55aa");
+        assertKey(ContentRows.part(UPLOAD, 10_000), "0123456789abcdef" + "1122334455667788" + "00002710");
+        assertKey(ContentRows.extent(EXTENT), "0199c82cc0001234" + "55aa55aa55aa55aa");
         assertKey(Keys.request(new RequestId(1, 2)), "0000000000000001" + "0000000000000002");
         assertKey(Keys.requestsFrom(0x1234), "0000000012340000" + "0000000000000000");
-        assertKey(Keys.dueExtent(5, EXTENT), "01" + "0000000000000005" + "0199c82cc0001234" + "55aa55aa55aa55aa");
         assertKey(
-                Keys.dueRelease(5, new ReleaseTask.RetiredContent(9)),
+                ReclaimRows.dueExtent(5, EXTENT), "01" + "0000000000000005" + "0199c82cc0001234" + "55aa55aa55aa55aa");
+        assertKey(
+                ReclaimRows.dueRelease(5, new ReleaseTask.RetiredContent(9)),
                 "02" + "0000000000000005" + "01" + "0000000000000009");
         assertKey(
-                Keys.dueRelease(5, new ReleaseTask.UploadParts(UPLOAD)),
+                ReclaimRows.dueRelease(5, new ReleaseTask.UploadParts(UPLOAD)),
                 "02" + "0000000000000005" + "02" + "0123456789abcdef" + "1122334455667788");
         assertKey(
-                Keys.dueRelease(5, new ReleaseTask.AssemblyParts(UPLOAD)),
+                ReclaimRows.dueRelease(5, new ReleaseTask.AssemblyParts(UPLOAD)),
                 "02" + "0000000000000005" + "03" + "0123456789abcdef" + "1122334455667788");
         assertKey(
-                Keys.dueRelease(5, new ReleaseTask.PartitionUploads(new PartitionId(9))),
+                ReclaimRows.dueRelease(5, new ReleaseTask.PartitionUploads(new PartitionId(9))),
                 "02" + "0000000000000005" + "04" + "0000000000000009");
         assertKey(
-                Keys.dueRelease(5, new ReleaseTask.ChainEnd(9, 10)),
+                ReclaimRows.dueRelease(5, new ReleaseTask.ChainEnd(9, 10)),
                 "02" + "0000000000000005" + "05" + "0000000000000009" + "000000000000000a");
         assertKey(
-                Keys.dueRelease(5, new ReleaseTask.ClientTokenRow(9, 10)),
+                ReclaimRows.dueRelease(5, new ReleaseTask.ClientTokenRow(9, 10)),
                 "02" + "0000000000000005" + "06" + "0000000000000009" + "000000000000000a");
-        assertKey(Keys.purge(BUCKET), "70" + "0000000000000007");
-        assertKey(Keys.clientToken(9, 10), "0000000000000009" + "000000000000000a");
-        assertKey(Keys.piece(SEQUENCE, 9), "000640b5eece0001" + "0000000000000009");
-        assertKey(Tables.RELEASES_HEAD, HEX.formatHex("releases_head".getBytes()));
-        assertKey(Tables.EXTENTS_HEAD, HEX.formatHex("extents_head".getBytes()));
-        assertKey(Keys.account(OWNER), HEX.formatHex("a000123456789".getBytes()));
-        assertKey(Keys.bucketById(BUCKET), "69" + "0000000000000007");
-        assertKey(Keys.disk(new DiskId(ID)), "64" + "00112233445566778899aabbccddeeff");
-        assertKey(Keys.node(new NodeId(ID)), "6e" + "00112233445566778899aabbccddeeff");
-        assertKey(Keys.volume(new VolumeId(2)), "76" + "0000000000000002");
+        assertKey(BucketRows.purge(BUCKET), "70" + "0000000000000007");
+        assertKey(ObjectRows.clientToken(9, 10), "0000000000000009" + "000000000000000a");
+        assertKey(ContentRows.piece(SEQUENCE, 9), "000640b5eece0001" + "0000000000000009");
+        assertKey(ReclaimRows.RELEASES_HEAD, HEX.formatHex("releases_head".getBytes()));
+        assertKey(ReclaimRows.EXTENTS_HEAD, HEX.formatHex("extents_head".getBytes()));
+        assertKey(AccountRows.account(OWNER), HEX.formatHex("a000123456789".getBytes()));
+        assertKey(BucketRows.bucketById(BUCKET), "69" + "0000000000000007");
+        assertKey(ClusterRows.disk(new DiskId(ID)), "64" + "00112233445566778899aabbccddeeff");
+        assertKey(ClusterRows.node(new NodeId(ID)), "6e" + "00112233445566778899aabbccddeeff");
+        assertKey(ClusterRows.volume(new VolumeId(2)), "76" + "0000000000000002");
     }
 
     private static void assertKey(byte[] key, String hex) {
@@ -566,7 +584,7 @@ class MetadataRowsFormatTest {
     @Test
     void damagedRowsAreRefused() {
         byte[] half = ByteBuffer.allocate(3).put(new byte[] {0x2a, 0x7f, 1}).array();
-        assertThatThrownBy(() -> Tables.OBJECTS.codec().decode(half)).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> Tables.PARTS.codec().decode(half)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> ObjectRows.OBJECTS.codec().decode(half)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> ContentRows.PARTS.codec().decode(half)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -2,6 +2,7 @@ package io.coffer.metaserver.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.metaserver.state.bucket.BucketRows;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NullMarked
 class TransactionSeededTest {
     private static final int STEPS = 20_000;
-    private static final Table<String> TABLE = Tables.BUCKET_INDEX;
+    private static final Table<String> TABLE = BucketRows.BUCKET_INDEX;
 
     private final long seed = Long.getLong("seed", System.nanoTime());
     private final SplittableRandom random = new SplittableRandom(seed);

@@ -2,6 +2,7 @@ package io.coffer.metaserver.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.metaserver.state.content.ContentRows;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ class WriteBuffersTest {
         for (int i = 0; i < bodies; i++) {
             Transaction tx = group.begin();
             writes++;
-            tx.put(Tables.INLINE, Keys.number(writes), ByteBuffer.wrap(new byte[BODY_BYTES]));
+            tx.put(ContentRows.INLINE, Keys.number(writes), ByteBuffer.wrap(new byte[BODY_BYTES]));
             tx.put(Tables.NUMBERS, Tables.CLOCK, writes);
             group.commit(tx, new AppliedIndex(1, writes));
             long now = group.unflushedBytes();

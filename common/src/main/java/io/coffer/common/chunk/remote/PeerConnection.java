@@ -9,8 +9,8 @@ import io.coffer.common.chunk.wire.FrameReceiver;
 import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.OutboundFrame;
 import io.coffer.common.chunk.wire.ProtocolException;
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.metadata.wire.ClusterCodec;
 import io.coffer.proto.rpc.ChunkMessages;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -80,8 +80,8 @@ final class PeerConnection implements FrameReceiver {
                         0,
                         ChunkMessages.Hello.newBuilder()
                                 .setVersion(1)
-                                .setCluster(ClusterCodec.encode(client.cluster().value()))
-                                .setNode(ClusterCodec.encode(client.self().value()))
+                                .setCluster(IdCodec.encode(client.cluster().value()))
+                                .setNode(IdCodec.encode(client.self().value()))
                                 .build()),
                 true);
     }
@@ -239,7 +239,7 @@ final class PeerConnection implements FrameReceiver {
     }
 
     private void welcome(ChunkMessages.Welcome welcome) throws ProtocolException {
-        NodeId actual = new NodeId(ClusterCodec.uuid(welcome.getNode()));
+        NodeId actual = new NodeId(IdCodec.uuid(welcome.getNode()));
         if (!actual.equals(peer)) {
             close("node " + actual + " is at this address, not " + peer);
             return;

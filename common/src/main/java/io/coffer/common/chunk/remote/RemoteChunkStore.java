@@ -15,12 +15,11 @@ import io.coffer.common.chunk.wire.ChunkCodec;
 import io.coffer.common.chunk.wire.ChunkTransport;
 import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.OutboundFrame;
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.concurrent.CoarseWait;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.wire.ClusterCodec;
-import io.coffer.common.metadata.wire.ValueCodec;
 import io.coffer.common.trace.Work;
 import io.coffer.proto.rpc.ChunkMessages;
 import java.nio.ByteBuffer;
@@ -283,11 +282,11 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
         }
         ChunkMessages.List.Builder head = ChunkMessages.List.newBuilder()
                 .setTimeoutMillis(syncMillis())
-                .setDisk(ClusterCodec.encode(disk.value()))
+                .setDisk(IdCodec.encode(disk.value()))
                 .setLimit(limit)
                 .setRequest(Work.current().request());
         if (after != null) {
-            head.setAfter(ValueCodec.encode(after));
+            head.setAfter(IdCodec.encode(after));
         }
         return head;
     }
@@ -306,7 +305,7 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
                 FrameType.FENCE,
                 ChunkMessages.Fence.newBuilder()
                         .setTimeoutMillis(syncMillis())
-                        .setDisk(ClusterCodec.encode(disk.value()))
+                        .setDisk(IdCodec.encode(disk.value()))
                         .setVolume(volume.value())
                         .setEpoch(epoch)
                         .setRequest(Work.current().request())

@@ -10,10 +10,11 @@ import io.coffer.common.chunk.ChunkPage;
 import io.coffer.common.chunk.Deletion;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.chunk.LocatedChunk;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.metadata.wire.ClusterCodec;
-import io.coffer.common.metadata.wire.ValueCodec;
 import io.coffer.proto.rpc.ChunkMessages;
 import io.coffer.proto.rpc.ChunkMessages.ChunkErrorCode;
 import java.util.List;
@@ -28,10 +29,10 @@ public final class ChunkCodec {
 
     public static ChunkMessages.Chunk encode(ChunkAddress chunk) {
         return ChunkMessages.Chunk.newBuilder()
-                .setDisk(ClusterCodec.encode(chunk.disk().value()))
+                .setDisk(IdCodec.encode(chunk.disk().value()))
                 .setVolume(chunk.volume().value())
                 .setEpoch(chunk.volumeEpoch())
-                .setExtent(ValueCodec.encode(chunk.extent()))
+                .setExtent(IdCodec.encode(chunk.extent()))
                 .setIndex(chunk.index())
                 .build();
     }
@@ -41,17 +42,17 @@ public final class ChunkCodec {
             throw new IllegalArgumentException("a chunk without disk or extent");
         }
         return new ChunkAddress(
-                new DiskId(ClusterCodec.uuid(m.getDisk())),
+                new DiskId(IdCodec.uuid(m.getDisk())),
                 new VolumeId(m.getVolume()),
                 m.getEpoch(),
-                ValueCodec.extent(m.getExtent()),
+                IdCodec.extent(m.getExtent()),
                 m.getIndex());
     }
 
     public static ChunkMessages.ChunkInfo encode(ChunkDescriptor chunk) {
         return ChunkMessages.ChunkInfo.newBuilder()
                 .setChunk(encode(chunk.address()))
-                .setScheme(ClusterCodec.encode(chunk.scheme()))
+                .setScheme(chunk.scheme().toMessage())
                 .setLength(chunk.length())
                 .setExtentLength(chunk.extentLength())
                 .build();
@@ -59,14 +60,14 @@ public final class ChunkCodec {
 
     public static ChunkDescriptor decode(ChunkMessages.ChunkInfo m) {
         return new ChunkDescriptor(
-                decode(m.getChunk()), ClusterCodec.decode(m.getScheme()), m.getLength(), m.getExtentLength());
+                decode(m.getChunk()), ProtectionScheme.fromMessage(m.getScheme()), m.getLength(), m.getExtentLength());
     }
 
     public static ChunkMessages.Listed encode(ChunkPage page) {
         ChunkMessages.Listed.Builder m = ChunkMessages.Listed.newBuilder();
         page.chunks().forEach(chunk -> m.addChunks(encode(chunk)));
         if (page.next() != null) {
-            m.setNext(ValueCodec.encode(page.next()));
+            m.setNext(IdCodec.encode(page.next()));
         }
         return m.build();
     }
@@ -74,7 +75,7 @@ public final class ChunkCodec {
     public static ChunkPage decode(ChunkMessages.Listed m) {
         return new ChunkPage(
                 m.getChunksList().stream().map(ChunkCodec::decode).toList(),
-                m.hasNext() ? ValueCodec.extent(m.getNext()) : null);
+                m.hasNext() ? IdCodec.extent(m.getNext()) : null);
     }
 
     public static ChunkMessages.Deleted encodeDeletions(List<Deletion> deletions) {
@@ -101,9 +102,9 @@ public final class ChunkCodec {
         ChunkMessages.DiskList.Builder m = ChunkMessages.DiskList.newBuilder();
         for (DiskStatus status : statuses) {
             m.addDisksBuilder()
-                    .setDisk(ClusterCodec.encode(status.disk().value()))
+                    .setDisk(IdCodec.encode(status.disk().value()))
                     .setPath(status.path())
-                    .setState(ClusterCodec.encode(status.state()))
+                    .setState(status.state().toMessage())
                     .setTotalBytes(status.totalBytes())
                     .setFreeBytes(status.freeBytes())
                     .setLiveBytes(status.liveBytes())
@@ -117,9 +118,9 @@ public final class ChunkCodec {
     public static List<DiskStatus> decode(ChunkMessages.DiskList m) {
         return m.getDisksList().stream()
                 .map(status -> new DiskStatus(
-                        new DiskId(ClusterCodec.uuid(status.getDisk())),
+                        new DiskId(IdCodec.uuid(status.getDisk())),
                         status.getPath(),
-                        ClusterCodec.decode(status.getState()),
+                        Disk.State.fromMessage(status.getState()),
                         status.getTotalBytes(),
                         status.getFreeBytes(),
                         status.getLiveBytes(),

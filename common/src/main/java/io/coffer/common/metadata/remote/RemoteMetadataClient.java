@@ -1,21 +1,22 @@
 package io.coffer.common.metadata.remote;
 
 import com.google.protobuf.MessageLite;
+import io.coffer.common.codec.IdCodec;
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.Heartbeat;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.cluster.Heartbeat;
+import io.coffer.common.metadata.cluster.TimeReply;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.common.metadata.wire.RpcCodec;
-import io.coffer.common.metadata.wire.ValueCodec;
 import io.coffer.common.time.Ticker;
 import io.coffer.proto.rpc.MetadataMessages.Call;
 import io.coffer.proto.rpc.MetadataMessages.HeartbeatRequest;
@@ -93,7 +94,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
     public <R extends Reply> CompletableFuture<R> submit(GroupId group, RequestId request, Command<R> command) {
         SubmitRequest message = SubmitRequest.newBuilder()
                 .setGroup(group.value())
-                .setRequest(ValueCodec.encode(request))
+                .setRequest(IdCodec.encode(request))
                 .setCommand(MetadataCodec.encode(command))
                 .build();
         return call(
@@ -124,7 +125,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
     }
 
     /** Tells the leader of the system group that a node is there. */
-    public CompletableFuture<Reply.TimeReply> heartbeat(Heartbeat heartbeat) {
+    public CompletableFuture<TimeReply> heartbeat(Heartbeat heartbeat) {
         HeartbeatRequest message = RpcCodec.encode(heartbeat);
         return call(
                 GroupId.SYSTEM,

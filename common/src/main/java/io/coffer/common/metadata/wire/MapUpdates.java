@@ -7,7 +7,8 @@ import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.cluster.Volume;
-import io.coffer.common.id.DiskId;
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.codec.Messages;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.proto.rpc.MetadataMessages.MapUpdate;
@@ -30,26 +31,26 @@ public final class MapUpdates {
 
     /** The messages of a change, at least one. */
     public static List<MapUpdate> encode(ClusterMapDelta delta) {
-        Messages out = new Messages(delta);
-        out.addAll(delta.nodes().changed().values(), (m, node) -> m.addNodes(ClusterCodec.encode(node)));
-        out.addAll(delta.disks().changed().values(), (m, disk) -> m.addDisks(ClusterCodec.encode(disk)));
-        out.addAll(delta.volumes().changed().values(), (m, volume) -> m.addVolumes(ClusterCodec.encode(volume)));
-        out.addAll(delta.groups().changed().values(), (m, group) -> m.addGroups(ClusterCodec.encode(group)));
-        out.addAll(delta.removed().changed().values(), (m, node) -> m.addGone(ClusterCodec.encode(node)));
-        out.addAll(delta.nodes().removed(), (m, node) -> m.addRemovedNodes(ClusterCodec.encode(node.value())));
-        out.addAll(delta.disks().removed(), (m, disk) -> m.addRemovedDisks(ClusterCodec.encode(disk.value())));
+        Splitter out = new Splitter(delta);
+        out.addAll(delta.nodes().changed().values(), (m, node) -> m.addNodes(node.toMessage()));
+        out.addAll(delta.disks().changed().values(), (m, disk) -> m.addDisks(disk.toMessage()));
+        out.addAll(delta.volumes().changed().values(), (m, volume) -> m.addVolumes(volume.toMessage()));
+        out.addAll(delta.groups().changed().values(), (m, group) -> m.addGroups(group.toMessage()));
+        out.addAll(delta.removed().changed().values(), (m, node) -> m.addGone(node.toMessage()));
+        out.addAll(delta.nodes().removed(), (m, node) -> m.addRemovedNodes(IdCodec.encode(node)));
+        out.addAll(delta.disks().removed(), (m, disk) -> m.addRemovedDisks(IdCodec.encode(disk)));
         out.addAll(delta.volumes().removed(), (m, volume) -> m.addRemovedVolumes(volume.value()));
         out.addAll(delta.groups().removed(), (m, group) -> m.addRemovedGroups(group.value()));
         return out.end();
     }
 
-    private static final class Messages {
+    private static final class Splitter {
         private final ClusterMapDelta delta;
         private final List<MapUpdate> done = new ArrayList<>();
         private MapUpdate.Builder current;
         private int rows;
 
-        Messages(ClusterMapDelta delta) {
+        Splitter(ClusterMapDelta delta) {
             this.delta = delta;
             this.current = begin();
         }
@@ -96,23 +97,23 @@ public final class MapUpdates {
                 message.getFrom(),
                 message.getRevision(),
                 gather(
-                        part -> ValueCodec.map(part.getNodesList(), ClusterCodec::decode),
+                        part -> Messages.map(part.getNodesList(), Node::fromMessage),
                         Node::id,
-                        part -> ValueCodec.map(part.getRemovedNodesList(), ClusterCodec::node)),
+                        part -> Messages.map(part.getRemovedNodesList(), IdCodec::node)),
                 gather(
-                        part -> ValueCodec.map(part.getDisksList(), ClusterCodec::decode),
+                        part -> Messages.map(part.getDisksList(), Disk::fromMessage),
                         Disk::id,
-                        part -> ValueCodec.map(part.getRemovedDisksList(), id -> new DiskId(ClusterCodec.uuid(id)))),
+                        part -> Messages.map(part.getRemovedDisksList(), IdCodec::disk)),
                 gather(
-                        part -> ValueCodec.map(part.getVolumesList(), ClusterCodec::decode),
+                        part -> Messages.map(part.getVolumesList(), Volume::fromMessage),
                         Volume::id,
-                        part -> ValueCodec.map(part.getRemovedVolumesList(), VolumeId::new)),
+                        part -> Messages.map(part.getRemovedVolumesList(), VolumeId::new)),
                 gather(
-                        part -> ValueCodec.map(part.getGroupsList(), ClusterCodec::decode),
+                        part -> Messages.map(part.getGroupsList(), MetadataGroup::fromMessage),
                         MetadataGroup::id,
-                        part -> ValueCodec.map(part.getRemovedGroupsList(), GroupId::new)),
+                        part -> Messages.map(part.getRemovedGroupsList(), GroupId::new)),
                 gather(
-                        part -> ValueCodec.map(part.getGoneList(), ClusterCodec::decode),
+                        part -> Messages.map(part.getGoneList(), RemovedNode::fromMessage),
                         RemovedNode::id,
                         part -> List.of()));
         parts.clear();

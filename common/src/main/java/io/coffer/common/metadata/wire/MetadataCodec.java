@@ -1,19 +1,67 @@
 package io.coffer.common.metadata.wire;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.Parser;
-import com.google.protobuf.UnsafeByteOperations;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.account.AccessKeyReply;
+import io.coffer.common.metadata.account.AccessKeysReply;
+import io.coffer.common.metadata.account.AccountCommand;
+import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.account.AccountReply;
+import io.coffer.common.metadata.account.AccountsReply;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.BucketDocumentReply;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.BucketReply;
+import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.common.metadata.bucket.GetUsage;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.PurgesReply;
+import io.coffer.common.metadata.bucket.UsageReply;
+import io.coffer.common.metadata.cluster.BehindReply;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterIdReply;
+import io.coffer.common.metadata.cluster.ClusterMapReply;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.cluster.MarksReply;
+import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.cluster.TimeReply;
+import io.coffer.common.metadata.cluster.TokensReply;
+import io.coffer.common.metadata.cluster.VolumeCommand;
+import io.coffer.common.metadata.cluster.VolumeReply;
+import io.coffer.common.metadata.encryption.FindSeals;
+import io.coffer.common.metadata.encryption.RenewSeals;
+import io.coffer.common.metadata.encryption.SealsPage;
+import io.coffer.common.metadata.encryption.SealsReply;
+import io.coffer.common.metadata.object.CompleteReply;
+import io.coffer.common.metadata.object.DeleteReply;
+import io.coffer.common.metadata.object.DeletesReply;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.ObjectsPage;
+import io.coffer.common.metadata.object.PurgedReply;
+import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.RunsReply;
+import io.coffer.common.metadata.object.VersionsPage;
+import io.coffer.common.metadata.reclaim.ExtentsReply;
+import io.coffer.common.metadata.reclaim.ReclaimCommand;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.metadata.reclaim.ReclaimReply;
+import io.coffer.common.metadata.reclaim.ReleasedReply;
+import io.coffer.common.metadata.upload.PartReply;
+import io.coffer.common.metadata.upload.PartsPage;
+import io.coffer.common.metadata.upload.UploadCommand;
+import io.coffer.common.metadata.upload.UploadQuery;
+import io.coffer.common.metadata.upload.UploadReply;
+import io.coffer.common.metadata.upload.UploadsPage;
 import io.coffer.proto.metadata.CommandMessages;
 import io.coffer.proto.metadata.QueryMessages;
 import io.coffer.proto.metadata.ReplyMessages;
-import java.io.IOException;
-import java.nio.ByteBuffer;
 
 /**
  * Commands, queries and replies to messages and back. Encoding equal records gives equal bytes. Decoding a message that no
@@ -24,27 +72,155 @@ public final class MetadataCodec {
     private MetadataCodec() {}
 
     public static CommandMessages.Command encode(Command<?> command) {
-        return CommandCodec.encode(command);
+        CommandMessages.Command.Builder envelope = CommandMessages.Command.newBuilder();
+        command.writeTo(envelope);
+        return envelope.build();
     }
 
-    public static Command<?> decode(CommandMessages.Command message) {
-        return CommandCodec.decode(message);
+    public static Command<?> decode(CommandMessages.Command m) {
+        return switch (m.getCommandCase()) {
+            case CREATE_ACCOUNT -> AccountCommand.CreateAccount.fromMessage(m.getCreateAccount());
+            case SET_ACCOUNT_ENABLED -> AccountCommand.SetAccountEnabled.fromMessage(m.getSetAccountEnabled());
+            case DELETE_ACCOUNT -> AccountCommand.DeleteAccount.fromMessage(m.getDeleteAccount());
+            case CREATE_ACCESS_KEY -> AccountCommand.CreateAccessKey.fromMessage(m.getCreateAccessKey());
+            case SET_ACCESS_KEY_ENABLED -> AccountCommand.SetAccessKeyEnabled.fromMessage(m.getSetAccessKeyEnabled());
+            case DELETE_ACCESS_KEY -> AccountCommand.DeleteAccessKey.fromMessage(m.getDeleteAccessKey());
+            case CREATE_BUCKET -> BucketCommand.CreateBucket.fromMessage(m.getCreateBucket());
+            case ACTIVATE_BUCKET -> BucketCommand.ActivateBucket.fromMessage(m.getActivateBucket());
+            case BEGIN_BUCKET_DELETION -> BucketCommand.BeginBucketDeletion.fromMessage(m.getBeginBucketDeletion());
+            case CANCEL_BUCKET_DELETION -> BucketCommand.CancelBucketDeletion.fromMessage(m.getCancelBucketDeletion());
+            case BEGIN_PURGE -> BucketCommand.BeginPurge.fromMessage(m.getBeginPurge());
+            case NOTE_PURGE -> BucketCommand.NotePurge.fromMessage(m.getNotePurge());
+            case FINISH_BUCKET_DELETION -> BucketCommand.FinishBucketDeletion.fromMessage(m.getFinishBucketDeletion());
+            case SET_BUCKET_SETTING -> BucketCommand.SetBucketSetting.fromMessage(m.getSetBucketSetting());
+            case SET_BUCKET_DOCUMENT -> BucketCommand.SetBucketDocument.fromMessage(m.getSetBucketDocument());
+            case NOTE_SETTINGS_APPLIED -> BucketCommand.NoteSettingsApplied.fromMessage(m.getNoteSettingsApplied());
+            case OPEN_PARTITION -> PartitionCommand.OpenPartition.fromMessage(m.getOpenPartition());
+            case APPLY_SETTINGS -> PartitionCommand.ApplySettings.fromMessage(m.getApplySettings());
+            case CLOSE_PARTITION -> PartitionCommand.ClosePartition.fromMessage(m.getClosePartition());
+            case REOPEN_PARTITION -> PartitionCommand.ReopenPartition.fromMessage(m.getReopenPartition());
+            case INITIALIZE_CLUSTER -> ClusterCommand.InitializeCluster.fromMessage(m.getInitializeCluster());
+            case RAISE_CLUSTER_VERSION -> ClusterCommand.RaiseClusterVersion.fromMessage(m.getRaiseClusterVersion());
+            case CREATE_TOKEN -> ClusterCommand.CreateToken.fromMessage(m.getCreateToken());
+            case REDEEM_TOKEN -> ClusterCommand.RedeemToken.fromMessage(m.getRedeemToken());
+            case DELETE_TOKEN -> ClusterCommand.DeleteToken.fromMessage(m.getDeleteToken());
+            case SET_DOCUMENT -> ClusterCommand.SetDocument.fromMessage(m.getSetDocument());
+            case REGISTER_NODE -> NodeCommand.RegisterNode.fromMessage(m.getRegisterNode());
+            case SET_NODE_STATE -> NodeCommand.SetNodeState.fromMessage(m.getSetNodeState());
+            case SET_NODE_DRAINING -> NodeCommand.SetNodeDraining.fromMessage(m.getSetNodeDraining());
+            case REMOVE_NODE -> NodeCommand.RemoveNode.fromMessage(m.getRemoveNode());
+            case REGISTER_DISK -> NodeCommand.RegisterDisk.fromMessage(m.getRegisterDisk());
+            case REPORT_DISK -> NodeCommand.ReportDisk.fromMessage(m.getReportDisk());
+            case REMOVE_DISK -> NodeCommand.RemoveDisk.fromMessage(m.getRemoveDisk());
+            case SET_GROUP -> NodeCommand.SetGroup.fromMessage(m.getSetGroup());
+            case SET_GROUP_BEHIND -> NodeCommand.SetGroupBehind.fromMessage(m.getSetGroupBehind());
+            case CREATE_VOLUME -> VolumeCommand.CreateVolume.fromMessage(m.getCreateVolume());
+            case UPDATE_VOLUME -> VolumeCommand.UpdateVolume.fromMessage(m.getUpdateVolume());
+            case MARK_BEHIND -> VolumeCommand.MarkBehind.fromMessage(m.getMarkBehind());
+            case MEMBER_CAUGHT_UP -> VolumeCommand.MemberCaughtUp.fromMessage(m.getMemberCaughtUp());
+            case RAISE_GROUP_VERSION -> RaiseGroupVersion.fromMessage(m.getRaiseGroupVersion());
+            case PUT_OBJECT -> ObjectCommand.PutObject.fromMessage(m.getPutObject());
+            case APPEND_OBJECT -> ObjectCommand.AppendObject.fromMessage(m.getAppendObject());
+            case COMPOSE_OBJECT -> ObjectCommand.ComposeObject.fromMessage(m.getComposeObject());
+            case RENAME_OBJECT -> ObjectCommand.RenameObject.fromMessage(m.getRenameObject());
+            case DELETE_OBJECT -> ObjectCommand.DeleteObject.fromMessage(m.getDeleteObject());
+            case DELETE_OBJECTS -> ObjectCommand.DeleteObjects.fromMessage(m.getDeleteObjects());
+            case CHANGE_VERSION -> ObjectCommand.ChangeVersion.fromMessage(m.getChangeVersion());
+            case PURGE_PARTITION -> ObjectCommand.PurgePartition.fromMessage(m.getPurgePartition());
+            case CREATE_UPLOAD -> UploadCommand.CreateUpload.fromMessage(m.getCreateUpload());
+            case PUT_PART -> UploadCommand.PutPart.fromMessage(m.getPutPart());
+            case COMPLETE_UPLOAD -> UploadCommand.CompleteUpload.fromMessage(m.getCompleteUpload());
+            case ABORT_UPLOAD -> UploadCommand.AbortUpload.fromMessage(m.getAbortUpload());
+            case RENEW_SEALS -> RenewSeals.fromMessage(m.getRenewSeals());
+            case FORGET_EXTENTS -> ReclaimCommand.ForgetExtents.fromMessage(m.getForgetExtents());
+            case RELEASE_PARTS -> ReclaimCommand.ReleaseParts.fromMessage(m.getReleaseParts());
+            case COMMAND_NOT_SET -> throw new IllegalArgumentException("an unknown or empty command");
+        };
     }
 
     public static QueryMessages.Query encode(Query<?> query) {
-        return QueryCodec.encode(query);
+        QueryMessages.Query.Builder envelope = QueryMessages.Query.newBuilder();
+        query.writeTo(envelope);
+        return envelope.build();
     }
 
-    public static Query<?> decode(QueryMessages.Query message) {
-        return QueryCodec.decode(message);
+    public static Query<?> decode(QueryMessages.Query m) {
+        return switch (m.getQueryCase()) {
+            case GET_ACCESS_KEY -> AccountQuery.GetAccessKey.fromMessage(m.getGetAccessKey());
+            case GET_ACCOUNT -> AccountQuery.GetAccount.fromMessage(m.getGetAccount());
+            case LIST_ACCOUNTS -> new AccountQuery.ListAccounts();
+            case LIST_ACCESS_KEYS -> AccountQuery.ListAccessKeys.fromMessage(m.getListAccessKeys());
+            case GET_BUCKET -> BucketQuery.GetBucket.fromMessage(m.getGetBucket());
+            case LIST_BUCKETS -> BucketQuery.ListBuckets.fromMessage(m.getListBuckets());
+            case GET_BUCKET_DOCUMENT -> BucketQuery.GetBucketDocument.fromMessage(m.getGetBucketDocument());
+            case LIST_PURGES -> new BucketQuery.ListPurges();
+            case GET_USAGE -> GetUsage.fromMessage(m.getGetUsage());
+            case GET_CLUSTER_MAP -> new ClusterQuery.GetClusterMap();
+            case GET_MEMBER_MARKS -> ClusterQuery.GetMemberMarks.fromMessage(m.getGetMemberMarks());
+            case LIST_TOKENS -> new ClusterQuery.ListTokens();
+            case GET_DOCUMENT -> ClusterQuery.GetDocument.fromMessage(m.getGetDocument());
+            case GET_CLUSTER_ID -> new ClusterQuery.GetClusterId();
+            case GET_OBJECT -> ObjectQuery.GetObject.fromMessage(m.getGetObject());
+            case READ_RUNS -> ObjectQuery.ReadRuns.fromMessage(m.getReadRuns());
+            case LIST_OBJECTS -> ObjectQuery.ListObjects.fromMessage(m.getListObjects());
+            case LIST_VERSIONS -> ObjectQuery.ListVersions.fromMessage(m.getListVersions());
+            case LIST_UPLOADS -> UploadQuery.ListUploads.fromMessage(m.getListUploads());
+            case GET_UPLOAD -> UploadQuery.GetUpload.fromMessage(m.getGetUpload());
+            case LIST_PARTS -> UploadQuery.ListParts.fromMessage(m.getListParts());
+            case LIST_OBJECT_PARTS -> UploadQuery.ListObjectParts.fromMessage(m.getListObjectParts());
+            case FIND_SEALS -> FindSeals.fromMessage(m.getFindSeals());
+            case FIND_UNREFERENCED -> ReclaimQuery.FindUnreferenced.fromMessage(m.getFindUnreferenced());
+            case DUE_EXTENTS -> ReclaimQuery.DueExtents.fromMessage(m.getDueExtents());
+            case QUERY_NOT_SET -> throw new IllegalArgumentException("an unknown or empty query");
+        };
     }
 
     public static ReplyMessages.Reply encode(Reply reply) {
-        return ReplyCodec.encode(reply);
+        ReplyMessages.Reply.Builder envelope = ReplyMessages.Reply.newBuilder();
+        reply.writeTo(envelope);
+        return envelope.build();
     }
 
-    public static Reply decode(ReplyMessages.Reply message) {
-        return ReplyCodec.decode(message);
+    public static Reply decode(ReplyMessages.Reply m) {
+        return switch (m.getReplyCase()) {
+            case DONE -> Reply.DONE;
+            case ACCOUNT -> AccountReply.fromMessage(m.getAccount());
+            case ACCOUNTS -> AccountsReply.fromMessage(m.getAccounts());
+            case ACCESS_KEY -> AccessKeyReply.fromMessage(m.getAccessKey());
+            case ACCESS_KEYS -> AccessKeysReply.fromMessage(m.getAccessKeys());
+            case BUCKET -> BucketReply.fromMessage(m.getBucket());
+            case BUCKETS -> BucketsReply.fromMessage(m.getBuckets());
+            case BUCKET_DOCUMENT -> BucketDocumentReply.fromMessage(m.getBucketDocument());
+            case PURGES -> PurgesReply.fromMessage(m.getPurges());
+            case USAGE -> UsageReply.fromMessage(m.getUsage());
+            case TIME -> TimeReply.fromMessage(m.getTime());
+            case CLUSTER_MAP -> ClusterMapReply.fromMessage(m.getClusterMap());
+            case CLUSTER_ID -> ClusterIdReply.fromMessage(m.getClusterId());
+            case VOLUME -> VolumeReply.fromMessage(m.getVolume());
+            case MARKS -> MarksReply.fromMessage(m.getMarks());
+            case BEHIND -> BehindReply.fromMessage(m.getBehind());
+            case TOKENS -> TokensReply.fromMessage(m.getTokens());
+            case DOCUMENT -> DocumentReply.fromMessage(m.getDocument().getDocument());
+            case PURGED -> PurgedReply.fromMessage(m.getPurged());
+            case PUT -> PutReply.fromMessage(m.getPut());
+            case DELETE -> DeleteReply.fromMessage(m.getDelete());
+            case DELETES -> DeletesReply.fromMessage(m.getDeletes());
+            case COMPLETE -> CompleteReply.fromMessage(m.getComplete());
+            case OBJECT -> ObjectReply.fromMessage(m.getObject());
+            case RUNS -> RunsReply.fromMessage(m.getRuns());
+            case OBJECTS_PAGE -> ObjectsPage.fromMessage(m.getObjectsPage());
+            case VERSIONS_PAGE -> VersionsPage.fromMessage(m.getVersionsPage());
+            case PART -> PartReply.fromMessage(m.getPart());
+            case UPLOADS_PAGE -> UploadsPage.fromMessage(m.getUploadsPage());
+            case UPLOAD -> UploadReply.fromMessage(m.getUpload());
+            case PARTS_PAGE -> PartsPage.fromMessage(m.getPartsPage());
+            case SEALS -> SealsReply.fromMessage(m.getSeals());
+            case SEALS_PAGE -> SealsPage.fromMessage(m.getSealsPage());
+            case RELEASED -> ReleasedReply.fromMessage(m.getReleased());
+            case EXTENTS -> ExtentsReply.fromMessage(m.getExtents());
+            case RECLAIM -> ReclaimReply.fromMessage(m.getReclaim());
+            case REPLY_NOT_SET -> throw new IllegalArgumentException("an unknown or empty reply");
+        };
     }
 
     public static ReplyMessages.Outcome success(Reply reply) {
@@ -54,7 +230,7 @@ public final class MetadataCodec {
     public static ReplyMessages.Outcome refused(RefusedException refused) {
         return ReplyMessages.Outcome.newBuilder()
                 .setRefused(ReplyMessages.Refused.newBuilder()
-                        .setRefusal(ValueCodec.encode(refused.refusal()))
+                        .setRefusal(Refusal.toMessage(refused.refusal()))
                         .setDetail(refused.detail()))
                 .build();
     }
@@ -64,7 +240,7 @@ public final class MetadataCodec {
         return switch (message.getOutcomeCase()) {
             case REPLY -> decode(message.getReply());
             case REFUSED -> {
-                Refusal refusal = ValueCodec.decode(message.getRefused().getRefusal());
+                Refusal refusal = Refusal.fromMessage(message.getRefused().getRefusal());
                 if (refusal == null) {
                     throw new IllegalArgumentException("refused without a refusal");
                 }
@@ -72,19 +248,5 @@ public final class MetadataCodec {
             }
             case OUTCOME_NOT_SET -> throw new IllegalArgumentException("an empty outcome");
         };
-    }
-
-    /** Parses the remaining bytes, whose byte fields become views of {@code bytes}. */
-    public static <M> M parse(Parser<M> parser, ByteBuffer bytes) {
-        ByteString whole = UnsafeByteOperations.unsafeWrap(bytes);
-        CodedInputStream input = whole.newCodedInput();
-        input.enableAliasing(true);
-        try {
-            M message = parser.parseFrom(input);
-            input.checkLastTagWas(0);
-            return message;
-        } catch (IOException e) {
-            throw new IllegalArgumentException("not such a message", e);
-        }
     }
 }

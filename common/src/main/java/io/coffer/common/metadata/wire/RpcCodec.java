@@ -1,12 +1,15 @@
 package io.coffer.common.metadata.wire;
 
 import io.coffer.common.chunk.DiskStatus;
-import io.coffer.common.id.DiskId;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.codec.Messages;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.metadata.Heartbeat;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.cluster.Heartbeat;
 import io.coffer.proto.rpc.MetadataMessages.Answer;
 import io.coffer.proto.rpc.MetadataMessages.HeartbeatRequest;
 import io.coffer.proto.rpc.MetadataMessages.Unavailable;
@@ -34,12 +37,12 @@ public final class RpcCodec {
                             case OVERLOADED -> Unavailable.Reason.OVERLOADED;
                         })
                 .setDetail(String.valueOf(why.getMessage()));
-        why.leader().ifPresent(leader -> m.setLeader(ClusterCodec.encode(leader.value())));
+        why.leader().ifPresent(leader -> m.setLeader(IdCodec.encode(leader)));
         return Answer.newBuilder().setUnavailable(m).build();
     }
 
     public static MetadataUnavailableException decode(Unavailable m) {
-        @Nullable NodeId leader = m.hasLeader() ? ClusterCodec.node(m.getLeader()) : null;
+        @Nullable NodeId leader = m.hasLeader() ? IdCodec.node(m.getLeader()) : null;
         return switch (m.getReason()) {
             case NOT_LEADER -> MetadataUnavailableException.notLeader(m.getDetail(), leader);
             case NOT_HERE -> MetadataUnavailableException.notHere(m.getDetail());
@@ -50,15 +53,15 @@ public final class RpcCodec {
 
     public static HeartbeatRequest encode(Heartbeat heartbeat) {
         HeartbeatRequest.Builder m = HeartbeatRequest.newBuilder()
-                .setNode(ClusterCodec.encode(heartbeat.node().value()))
+                .setNode(IdCodec.encode(heartbeat.node()))
                 .setMillis(heartbeat.millis())
                 .setOldestVersion(heartbeat.versions().oldest())
                 .setNewestVersion(heartbeat.versions().newest());
         for (DiskStatus disk : heartbeat.disks()) {
             m.addDisks(io.coffer.proto.rpc.MetadataMessages.DiskStatus.newBuilder()
-                    .setDisk(ClusterCodec.encode(disk.disk().value()))
+                    .setDisk(IdCodec.encode(disk.disk()))
                     .setPath(disk.path())
-                    .setState(ClusterCodec.encode(disk.state()))
+                    .setState(disk.state().toMessage())
                     .setTotalBytes(disk.totalBytes())
                     .setFreeBytes(disk.freeBytes())
                     .setLiveBytes(disk.liveBytes())
@@ -71,13 +74,13 @@ public final class RpcCodec {
 
     public static Heartbeat decode(HeartbeatRequest m) {
         return new Heartbeat(
-                ClusterCodec.node(m.getNode()),
-                ValueCodec.map(
+                IdCodec.node(m.getNode()),
+                Messages.map(
                         m.getDisksList(),
                         disk -> new DiskStatus(
-                                new DiskId(ClusterCodec.uuid(disk.getDisk())),
+                                IdCodec.disk(disk.getDisk()),
                                 disk.getPath(),
-                                ClusterCodec.decode(disk.getState()),
+                                Disk.State.fromMessage(disk.getState()),
                                 disk.getTotalBytes(),
                                 disk.getFreeBytes(),
                                 disk.getLiveBytes(),
@@ -85,6 +88,11 @@ public final class RpcCodec {
                                 disk.getReason(),
                                 disk.getObeyedRevision())),
                 m.getMillis(),
-                VersionCodec.known(m.getOldestVersion(), m.getNewestVersion()));
+                known(m.getOldestVersion(), m.getNewestVersion()));
+    }
+
+    /** What a heartbeat tells; 0 from a program that doesn't. */
+    private static KnownVersions known(int oldest, int newest) {
+        return newest == 0 ? KnownVersions.UNTOLD : new KnownVersions(oldest, newest);
     }
 }

@@ -1,4 +1,4 @@
-/** Metadata records to protobuf messages and back: the Raft log's format and the network's. */
+/** Finds the record that a message of the Raft log or of the network stands for. */
 @NullMarked
 package io.coffer.common.metadata.wire;
 

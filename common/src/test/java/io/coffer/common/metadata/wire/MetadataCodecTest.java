@@ -3,20 +3,21 @@ package io.coffer.common.metadata.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.codec.Messages;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.PartitionId;
-import io.coffer.common.metadata.BucketCommand;
 import io.coffer.common.metadata.Command;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.PartitionRef;
-import io.coffer.common.metadata.Payload;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.Versioning;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.proto.metadata.CommandMessages;
 import io.coffer.proto.metadata.QueryMessages;
 import io.coffer.proto.metadata.ReplyMessages;
@@ -97,7 +98,7 @@ class MetadataCodecTest {
     void attributesHaveOneEncodingWhateverTheirOrder() {
         ObjectAttributes attributes =
                 new ObjectAttributes(Map.of("content-type", "a", "expires", "b"), Map.of("z", "1", "b", "2", "a", "3"));
-        assertThat(ValueCodec.encode(attributes).getUserMetadataList())
+        assertThat(attributes.toMessage().getUserMetadataList())
                 .extracting(attribute -> attribute.getName())
                 .containsExactly("a", "b", "z");
     }
@@ -106,8 +107,8 @@ class MetadataCodecTest {
     void inlineBytesOfAParsedMessageAreAViewOfIt() {
         Payload payload = new Payload.Inline(ByteBuffer.wrap("0123456789".getBytes()));
         byte[] entry = MetadataCodec.encode(put(payload)).toByteArray();
-        BucketCommand.PutObject decoded = (BucketCommand.PutObject)
-                MetadataCodec.decode(MetadataCodec.parse(CommandMessages.Command.parser(), ByteBuffer.wrap(entry)));
+        ObjectCommand.PutObject decoded = (ObjectCommand.PutObject)
+                MetadataCodec.decode(Messages.parse(CommandMessages.Command.parser(), ByteBuffer.wrap(entry)));
         ByteBuffer inline = ((Payload.Inline) decoded.payload()).bytes();
         assertThat(inline).isEqualTo(ByteBuffer.wrap("0123456789".getBytes()));
         for (int i = 0; i < entry.length; i++) {
@@ -125,12 +126,12 @@ class MetadataCodecTest {
         byte[] whole = MetadataCodec.encode(put(new Payload.Inline(ByteBuffer.allocate(10))))
                 .toByteArray();
         ByteBuffer half = ByteBuffer.wrap(whole, 0, whole.length - 3);
-        assertThatThrownBy(() -> MetadataCodec.parse(CommandMessages.Command.parser(), half))
+        assertThatThrownBy(() -> Messages.parse(CommandMessages.Command.parser(), half))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    private static BucketCommand.PutObject put(Payload payload) {
-        return new BucketCommand.PutObject(
+    private static ObjectCommand.PutObject put(Payload payload) {
+        return new ObjectCommand.PutObject(
                 new PartitionRef(new BucketId(1), new PartitionId(1), 1),
                 "key",
                 new AccountId("123456789012"),

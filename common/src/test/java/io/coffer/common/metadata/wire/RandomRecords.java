@@ -1,11 +1,15 @@
 package io.coffer.common.metadata.wire;
 
+import com.google.common.reflect.ClassPath;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.Command;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
@@ -14,6 +18,7 @@ import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,17 +39,18 @@ public final class RandomRecords {
         this.random = random;
     }
 
-    /** The records under a sealed interface, or the record itself. */
+    /** All records in the packages of the metadata that implement an interface, by name. */
     public static List<Class<?>> leaves(Class<?> type) {
-        List<Class<?>> leaves = new ArrayList<>();
-        if (type.isSealed()) {
-            for (Class<?> permitted : type.getPermittedSubclasses()) {
-                leaves.addAll(leaves(permitted));
-            }
-        } else {
-            leaves.add(type);
+        try {
+            return ClassPath.from(type.getClassLoader()).getAllClasses().stream()
+                    .filter(found -> found.getPackageName().startsWith(Command.class.getPackageName()))
+                    .<Class<?>>map(ClassPath.ClassInfo::load)
+                    .filter(found -> found.isRecord() && type.isAssignableFrom(found))
+                    .sorted(Comparator.comparing(Class::getName))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return leaves;
     }
 
     public <T> T instance(Class<T> type) {

@@ -1,6 +1,6 @@
 package io.coffer.gateway.access.acl;
 
-import io.coffer.common.metadata.Account;
+import io.coffer.common.metadata.account.Account;
 import io.coffer.gateway.error.RequestException;
 import java.util.List;
 

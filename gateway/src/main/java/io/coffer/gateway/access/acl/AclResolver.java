@@ -1,9 +1,9 @@
 package io.coffer.gateway.access.acl;
 
-import io.coffer.common.metadata.AccessControlList;
-import io.coffer.common.metadata.AccessControlList.Grant;
-import io.coffer.common.metadata.AccessControlList.Grantee;
-import io.coffer.common.metadata.Account;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.AccessControlList.Grant;
+import io.coffer.common.metadata.bucket.AccessControlList.Grantee;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import java.util.LinkedHashSet;

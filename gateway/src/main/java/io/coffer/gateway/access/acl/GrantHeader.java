@@ -1,6 +1,6 @@
 package io.coffer.gateway.access.acl;
 
-import io.coffer.common.metadata.AccessControlList.Permission;
+import io.coffer.common.metadata.bucket.AccessControlList.Permission;
 import io.coffer.gateway.error.RequestException;
 import java.util.List;
 import java.util.Locale;

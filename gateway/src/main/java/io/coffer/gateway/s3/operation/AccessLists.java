@@ -1,14 +1,14 @@
 package io.coffer.gateway.s3.operation;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.AccessControlList;
-import io.coffer.common.metadata.AccessControlList.Grant;
-import io.coffer.common.metadata.AccessControlList.Permission;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.DocumentKind;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.ObjectOwnership;
-import io.coffer.common.metadata.PublicAccessBlock;
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.AccessControlList.Grant;
+import io.coffer.common.metadata.bucket.AccessControlList.Permission;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
+import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.gateway.access.acl.AclMode;
 import io.coffer.gateway.access.acl.AclRequest;
 import io.coffer.gateway.access.acl.AclResolver;

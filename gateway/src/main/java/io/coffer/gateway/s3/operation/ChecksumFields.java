@@ -1,6 +1,6 @@
 package io.coffer.gateway.s3.operation;
 
-import io.coffer.common.metadata.StoredChecksum;
+import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.gateway.http.Headers;
 import org.jspecify.annotations.Nullable;
 

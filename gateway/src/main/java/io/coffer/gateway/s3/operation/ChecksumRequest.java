@@ -1,7 +1,7 @@
 package io.coffer.gateway.s3.operation;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.metadata.StoredChecksum;
+import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;

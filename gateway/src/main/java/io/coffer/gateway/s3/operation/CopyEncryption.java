@@ -1,7 +1,7 @@
 package io.coffer.gateway.s3.operation;
 
-import io.coffer.common.metadata.Encryption;
-import io.coffer.common.metadata.ObjectVersion;
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.payload.DataKeys;
 import org.jspecify.annotations.Nullable;
 

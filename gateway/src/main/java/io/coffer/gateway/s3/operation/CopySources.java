@@ -1,11 +1,12 @@
 package io.coffer.gateway.s3.operation;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.VersionChange;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionChange;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -108,8 +109,7 @@ public final class CopySources {
             version = metadata.ask(
                             bucket,
                             name.key(),
-                            partition ->
-                                    new BucketQuery.GetObject(partition, name.key(), asked, BucketQuery.Window.NONE))
+                            partition -> new ObjectQuery.GetObject(partition, name.key(), asked, Window.NONE))
                     .version();
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, name.key(), asked);

@@ -1,9 +1,9 @@
 package io.coffer.gateway.s3.operation;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand.DeleteTarget;
-import io.coffer.common.metadata.VersionSelector;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.DeleteTarget;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.HttpDate;

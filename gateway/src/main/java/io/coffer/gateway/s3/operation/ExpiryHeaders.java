@@ -3,7 +3,7 @@ package io.coffer.gateway.s3.operation;
 import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.lifecycle.LifecycleRules;
 import io.coffer.common.lifecycle.LifecycleRules.Due;
-import io.coffer.common.metadata.Bucket;
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.client.BucketDocuments;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.HttpDate;

@@ -1,7 +1,7 @@
 package io.coffer.gateway.s3.operation;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.MasterKey;
+import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.request.Identity;

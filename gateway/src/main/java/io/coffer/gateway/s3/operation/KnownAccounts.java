@@ -1,9 +1,9 @@
 package io.coffer.gateway.s3.operation;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Account;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.gateway.access.acl.Accounts;
 import io.coffer.gateway.access.policy.PrincipalName;
 import io.coffer.gateway.client.MetadataService;
@@ -49,7 +49,7 @@ public final class KnownAccounts {
             List<Account> accounts = all;
             if (accounts == null) {
                 try {
-                    accounts = metadata.ask(new SystemQuery.ListAccounts()).accounts();
+                    accounts = metadata.ask(new AccountQuery.ListAccounts()).accounts();
                 } catch (RefusedException e) {
                     throw Refusals.toS3(e);
                 }

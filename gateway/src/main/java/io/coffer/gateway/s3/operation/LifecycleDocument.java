@@ -1,9 +1,9 @@
 package io.coffer.gateway.s3.operation;
 
+import io.coffer.common.lifecycle.LifecycleCodec;
 import io.coffer.common.lifecycle.LifecycleRules;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.DocumentKind;
-import io.coffer.common.metadata.wire.LifecycleCodec;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.client.BucketDocuments;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;

@@ -1,8 +1,8 @@
 package io.coffer.gateway.s3.operation;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.VersionLock;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.payload.ExpectedDigests;

@@ -1,11 +1,11 @@
 package io.coffer.gateway.s3.operation;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketEncryption;
-import io.coffer.common.metadata.Encryption;
-import io.coffer.common.metadata.MasterKey;
-import io.coffer.common.metadata.ObjectVersion;
-import io.coffer.common.metadata.Upload;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.encryption.BucketEncryption;
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.encryption.MasterKey;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.upload.Upload;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.CustomerKey;

@@ -1,9 +1,9 @@
 package io.coffer.gateway.s3.operation;
 
-import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.VersionSelector;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.client.Refusals;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;

@@ -1,11 +1,11 @@
 package io.coffer.gateway.s3.operation;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Account;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.ObjectOwnership;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.request.Identity;
@@ -48,7 +48,7 @@ public final class Owners {
 
     private static Account find(MetadataService metadata, AccountId owner) throws RequestException {
         try {
-            return metadata.ask(new SystemQuery.GetAccount(owner)).account();
+            return metadata.ask(new AccountQuery.GetAccount(owner)).account();
         } catch (RefusedException e) {
             // The account was deleted; what it owned still names it.
             return new Account(owner, owner.value(), "", "", false, false, 0);

@@ -2,7 +2,7 @@ package io.coffer.gateway.s3.operation;
 
 import io.coffer.common.checksum.Checksummer;
 import io.coffer.common.checksum.Md5;
-import io.coffer.common.metadata.Bucket;
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.HttpDate;

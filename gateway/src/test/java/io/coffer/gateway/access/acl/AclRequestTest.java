@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.AccessControlList;
-import io.coffer.common.metadata.AccessControlList.Grant;
-import io.coffer.common.metadata.AccessControlList.Grantee;
-import io.coffer.common.metadata.AccessControlList.Permission;
-import io.coffer.common.metadata.Account;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.AccessControlList.Grant;
+import io.coffer.common.metadata.bucket.AccessControlList.Grantee;
+import io.coffer.common.metadata.bucket.AccessControlList.Permission;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;

@@ -3,8 +3,8 @@ package io.coffer.gateway.s3.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Account;
-import io.coffer.common.metadata.SystemCommand;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.gateway.access.policy.PrincipalName;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -37,7 +37,7 @@ class KnownAccountsTest {
     @Test
     void anAddressThatChangedHandsIsItsNewOwners() throws Exception {
         assertThat(accounts.now().withEmail("one@example.org")).containsExactly(ANN);
-        group.tell(new SystemCommand.DeleteAccount(ANN.id()));
+        group.tell(new AccountCommand.DeleteAccount(ANN.id()));
         group.given().account(BEN);
         assertThat(accounts.now().withEmail("ONE@example.org")).containsExactly(BEN);
         group.given().account(ANN);
@@ -50,7 +50,7 @@ class KnownAccountsTest {
     void aPolicyCannotNameWhoIsGone() throws Exception {
         PrincipalName ann = new PrincipalName.OfAccount(ANN.id());
         assertThat(accounts.now().knows(ann)).isTrue();
-        group.tell(new SystemCommand.DeleteAccount(ANN.id()));
+        group.tell(new AccountCommand.DeleteAccount(ANN.id()));
         assertThat(accounts.now().knows(ann)).isFalse();
     }
 

@@ -1,6 +1,6 @@
 package io.coffer.gateway.s3.operation.bucket;
 
-import io.coffer.common.metadata.Bucket;
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Buckets;

@@ -1,12 +1,12 @@
 package io.coffer.gateway.s3.operation.bucket;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketSetting;
-import io.coffer.common.metadata.BucketSettings;
-import io.coffer.common.metadata.DocumentKind;
-import io.coffer.common.metadata.ObjectLock;
-import io.coffer.common.metadata.ObjectOwnership;
-import io.coffer.common.metadata.Versioning;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
+import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.gateway.access.acl.AclMode;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;

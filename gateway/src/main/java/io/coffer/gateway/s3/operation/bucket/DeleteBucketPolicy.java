@@ -1,6 +1,6 @@
 package io.coffer.gateway.s3.operation.bucket;
 
-import io.coffer.common.metadata.DocumentKind;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.BucketChanges;

@@ -1,7 +1,7 @@
 package io.coffer.gateway.s3.operation.bucket;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.ObjectOwnership;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
 import io.coffer.gateway.client.AccountDocuments;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;

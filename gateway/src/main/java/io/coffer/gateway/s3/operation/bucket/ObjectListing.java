@@ -1,10 +1,10 @@
 package io.coffer.gateway.s3.operation.bucket;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.Reply.Entry;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.object.BucketLister;
 import io.coffer.gateway.request.Request;

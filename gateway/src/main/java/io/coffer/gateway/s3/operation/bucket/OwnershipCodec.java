@@ -1,8 +1,8 @@
 package io.coffer.gateway.s3.operation.bucket;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketSetting;
-import io.coffer.common.metadata.ObjectOwnership;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
 import io.coffer.gateway.access.acl.AclMode;
 import io.coffer.gateway.access.acl.AclRules;
 import io.coffer.gateway.error.RequestError;

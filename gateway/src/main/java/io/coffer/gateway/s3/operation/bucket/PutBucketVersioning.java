@@ -1,6 +1,6 @@
 package io.coffer.gateway.s3.operation.bucket;
 
-import io.coffer.common.metadata.BucketSetting;
+import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;

@@ -1,7 +1,7 @@
 package io.coffer.gateway.s3.operation.bucket;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketSetting;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.object.BucketChanges;
 import io.coffer.gateway.request.Request;

@@ -1,7 +1,7 @@
 package io.coffer.gateway.s3.operation.bucket;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.DocumentKind;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.client.BucketDocuments;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.TagSet;

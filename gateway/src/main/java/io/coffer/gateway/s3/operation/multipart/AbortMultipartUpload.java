@@ -1,9 +1,9 @@
 package io.coffer.gateway.s3.operation.multipart;
 
 import io.coffer.common.id.UploadId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.Keys;
@@ -49,7 +49,7 @@ public final class AbortMultipartUpload implements Operation {
         UploadId id = UploadIds.of(request.query());
         Bucket bucket = buckets.of(request);
         try {
-            metadata.tell(bucket, key, partition -> new BucketCommand.AbortUpload(partition, key, id));
+            metadata.tell(bucket, key, partition -> new UploadCommand.AbortUpload(partition, key, id));
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, key, id.toString());
         }

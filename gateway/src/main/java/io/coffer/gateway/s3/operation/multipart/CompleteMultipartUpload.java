@@ -3,17 +3,20 @@ package io.coffer.gateway.s3.operation.multipart;
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.StoredChecksum;
-import io.coffer.common.metadata.Upload;
-import io.coffer.common.metadata.VersionSelector;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.CompleteReply;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.upload.PartName;
+import io.coffer.common.metadata.upload.Upload;
+import io.coffer.common.metadata.upload.UploadCommand;
+import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.client.Refusals;
 import io.coffer.gateway.error.RequestError;
@@ -143,7 +146,7 @@ public final class CompleteMultipartUpload implements Operation {
 
     private Optional<Upload> find(Bucket bucket, String key, UploadId id) throws RequestException {
         try {
-            return Optional.of(metadata.ask(bucket, key, partition -> new BucketQuery.GetUpload(partition, key, id))
+            return Optional.of(metadata.ask(bucket, key, partition -> new UploadQuery.GetUpload(partition, key, id))
                     .upload());
         } catch (RefusedException e) {
             return switch (e.refusal()) {
@@ -196,14 +199,14 @@ public final class CompleteMultipartUpload implements Operation {
     private S3Response complete(Assembly assembly) throws RequestException {
         Request request = assembly.request();
         String key = request.key();
-        List<BucketCommand.PartName> names = assembly.parts().names(assembly.upload());
+        List<PartName> names = assembly.parts().names(assembly.upload());
         checkUndisturbed(assembly);
-        Reply.CompleteReply reply;
+        CompleteReply reply;
         try {
             reply = metadata.tell(
                     assembly.bucket(),
                     key,
-                    partition -> new BucketCommand.CompleteUpload(
+                    partition -> new UploadCommand.CompleteUpload(
                             partition,
                             key,
                             assembly.id(),
@@ -257,8 +260,7 @@ public final class CompleteMultipartUpload implements Operation {
             current = metadata.ask(
                             assembly.bucket(),
                             key,
-                            partition -> new BucketQuery.GetObject(
-                                    partition, key, VersionSelector.LATEST, BucketQuery.Window.NONE))
+                            partition -> new ObjectQuery.GetObject(partition, key, VersionSelector.LATEST, Window.NONE))
                     .version();
         } catch (RefusedException e) {
             // Whether that matters is for the completion to decide.
@@ -280,8 +282,8 @@ public final class CompleteMultipartUpload implements Operation {
             metadata.ask(
                     assembly.bucket(),
                     key,
-                    partition -> new BucketQuery.GetObject(
-                            partition, key, new VersionSelector.Exact(version), BucketQuery.Window.NONE));
+                    partition ->
+                            new ObjectQuery.GetObject(partition, key, new VersionSelector.Exact(version), Window.NONE));
             return true;
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_VERSION) {
@@ -335,7 +337,7 @@ public final class CompleteMultipartUpload implements Operation {
             var found = metadata.ask(
                             assembly.bucket(),
                             key,
-                            partition -> new BucketQuery.ListParts(partition, key, assembly.id(), number - 1, 1))
+                            partition -> new UploadQuery.ListParts(partition, key, assembly.id(), number - 1, 1))
                     .parts();
             return found.isEmpty()
                     ? error

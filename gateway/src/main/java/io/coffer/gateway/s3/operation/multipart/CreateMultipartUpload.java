@@ -2,11 +2,11 @@ package io.coffer.gateway.s3.operation.multipart;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.id.UploadId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.ObjectAttributes;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.StoredChecksum;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.Keys;
@@ -87,7 +87,7 @@ public final class CreateMultipartUpload implements Operation {
             metadata.tell(
                     bucket,
                     key,
-                    partition -> new BucketCommand.CreateUpload(
+                    partition -> new UploadCommand.CreateUpload(
                             partition,
                             key,
                             upload,

@@ -2,9 +2,9 @@ package io.coffer.gateway.s3.operation.multipart;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.UploadId;
-import io.coffer.common.metadata.Bucket;
 import io.coffer.common.metadata.Reply.Entry;
-import io.coffer.common.metadata.Upload;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.upload.Upload;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;

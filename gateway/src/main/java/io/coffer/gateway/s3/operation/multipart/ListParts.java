@@ -1,12 +1,12 @@
 package io.coffer.gateway.s3.operation.multipart;
 
 import io.coffer.common.id.UploadId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.ObjectPart;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.Upload;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.upload.ObjectPart;
+import io.coffer.common.metadata.upload.PartsPage;
+import io.coffer.common.metadata.upload.Upload;
+import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.Keys;
@@ -66,7 +66,7 @@ public final class ListParts implements Operation {
         if (limit == 0) {
             upload = uploads.find(bucket, key, id);
         } else {
-            Reply.PartsPage page = page(bucket, key, id, marker, limit);
+            PartsPage page = page(bucket, key, id, marker, limit);
             upload = page.upload() == null ? uploads.find(bucket, key, id) : page.upload();
             parts = page.parts();
             truncated = page.truncated();
@@ -90,10 +90,9 @@ public final class ListParts implements Operation {
                         .toXml());
     }
 
-    private Reply.PartsPage page(Bucket bucket, String key, UploadId id, int marker, int limit)
-            throws RequestException {
+    private PartsPage page(Bucket bucket, String key, UploadId id, int marker, int limit) throws RequestException {
         try {
-            return metadata.ask(bucket, key, partition -> new BucketQuery.ListParts(partition, key, id, marker, limit));
+            return metadata.ask(bucket, key, partition -> new UploadQuery.ListParts(partition, key, id, marker, limit));
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, key, id.toString());
         }

@@ -4,9 +4,9 @@ import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.checksum.Checksummer;
 import io.coffer.common.checksum.Md5;
 import io.coffer.common.id.UploadId;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.StoredChecksum;
-import io.coffer.common.metadata.Upload;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.upload.PartName;
+import io.coffer.common.metadata.upload.Upload;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.payload.ExpectedDigests;
@@ -87,10 +87,10 @@ record NamedParts(List<Part> parts) {
     }
 
     /** The parts as the metaserver compares them. */
-    List<BucketCommand.PartName> names(@Nullable Upload upload) {
-        List<BucketCommand.PartName> names = new ArrayList<>(parts.size());
+    List<PartName> names(@Nullable Upload upload) {
+        List<PartName> names = new ArrayList<>(parts.size());
         for (Part part : parts) {
-            names.add(new BucketCommand.PartName(part.number(), part.etag(), checksum(upload, part)));
+            names.add(new PartName(part.number(), part.etag(), checksum(upload, part)));
         }
         return names;
     }

@@ -2,11 +2,11 @@ package io.coffer.gateway.s3.operation.multipart;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.id.UploadId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.StoredChecksum;
-import io.coffer.common.metadata.Upload;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.upload.Upload;
+import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -85,7 +85,7 @@ public final class UploadPart implements Operation {
             stored.commit(() -> metadata.tell(
                     bucket,
                     key,
-                    partition -> new BucketCommand.PutPart(
+                    partition -> new UploadCommand.PutPart(
                             partition, key, id, number, etag, stored.size(), checksum, stored.payload())));
             Headers.Builder response = new Headers.Builder().add("ETag", '"' + etag + '"');
             ChecksumFields.writePart(expected.algorithm().map(digests::stored).orElse(checksum), response);

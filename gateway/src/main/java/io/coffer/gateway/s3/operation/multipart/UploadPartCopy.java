@@ -4,14 +4,14 @@ import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.checksum.Checksummer;
 import io.coffer.common.checksum.Md5;
 import io.coffer.common.id.UploadId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.StoredChecksum;
-import io.coffer.common.metadata.Upload;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.upload.PartReply;
+import io.coffer.common.metadata.upload.Upload;
+import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -210,10 +210,10 @@ public final class UploadPartCopy implements Operation {
                         copier.take(source, part.offset(), part.length(), bucket, upload.key(), encrypted, digests)) {
             String etag = etag(part, encrypted, digests);
             StoredChecksum checksum = digests == null || wanted == null ? known : digests.stored(wanted);
-            Reply.PartReply reply = stored.commit(() -> metadata.tell(
+            PartReply reply = stored.commit(() -> metadata.tell(
                     bucket,
                     upload.key(),
-                    partition -> new BucketCommand.PutPart(
+                    partition -> new UploadCommand.PutPart(
                             partition,
                             upload.key(),
                             upload.id(),

@@ -2,11 +2,11 @@ package io.coffer.gateway.s3.operation.multipart;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.id.UploadId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketQuery;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.StoredChecksum;
-import io.coffer.common.metadata.Upload;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.upload.Upload;
+import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -28,7 +28,7 @@ final class Uploads {
     /** NoSuchUpload. */
     Upload find(Bucket bucket, String key, UploadId id) throws RequestException {
         try {
-            return metadata.ask(bucket, key, partition -> new BucketQuery.GetUpload(partition, key, id))
+            return metadata.ask(bucket, key, partition -> new UploadQuery.GetUpload(partition, key, id))
                     .upload();
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, key, id.toString());

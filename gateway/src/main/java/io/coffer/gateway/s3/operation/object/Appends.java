@@ -1,17 +1,18 @@
 package io.coffer.gateway.s3.operation.object;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.StoredChecksum;
-import io.coffer.common.metadata.VersionSelector;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.CompleteReply;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -137,10 +138,10 @@ final class Appends {
             String etag = chosen.etag(digests);
             // Only Amazon's dialect insists on one algorithm, and only where a client names another.
             boolean strict = offset != ANYWHERE && expected.algorithm().isPresent();
-            Reply.CompleteReply reply = stored.commit(() -> metadata.tell(
+            CompleteReply reply = stored.commit(() -> metadata.tell(
                     bucket,
                     key,
-                    partition -> new BucketCommand.AppendObject(
+                    partition -> new ObjectCommand.AppendObject(
                             partition,
                             key,
                             written.owner(),
@@ -163,7 +164,7 @@ final class Appends {
     }
 
     /** What is told of an object that others became. */
-    static Headers.Builder response(Reply.CompleteReply reply, ObjectEncryption.Chosen chosen) {
+    static Headers.Builder response(CompleteReply reply, ObjectEncryption.Chosen chosen) {
         Headers.Builder response = new Headers.Builder()
                 .add("ETag", ObjectHead.quoted(reply.etag()))
                 .add(SIZE, Long.toString(reply.size()));
@@ -174,13 +175,11 @@ final class Appends {
     }
 
     /** Those of what is longer now, which the request doesn't tell. */
-    private Map<String, String> tags(Bucket bucket, String key, Reply.CompleteReply made) throws RequestException {
+    private Map<String, String> tags(Bucket bucket, String key, CompleteReply made) throws RequestException {
         VersionSelector version = new VersionSelector.Exact(made.version());
         try {
             return metadata.ask(
-                            bucket,
-                            key,
-                            partition -> new BucketQuery.GetObject(partition, key, version, BucketQuery.Window.NONE))
+                            bucket, key, partition -> new ObjectQuery.GetObject(partition, key, version, Window.NONE))
                     .version()
                     .attributes()
                     .tags();
@@ -209,8 +208,7 @@ final class Appends {
             ObjectVersion current = metadata.ask(
                             bucket,
                             key,
-                            partition -> new BucketQuery.GetObject(
-                                    partition, key, VersionSelector.LATEST, BucketQuery.Window.NONE))
+                            partition -> new ObjectQuery.GetObject(partition, key, VersionSelector.LATEST, Window.NONE))
                     .version();
             size = current.deleteMarker() ? 0 : current.size();
         } catch (RefusedException e) {

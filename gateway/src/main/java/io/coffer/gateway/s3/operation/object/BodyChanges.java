@@ -1,7 +1,7 @@
 package io.coffer.gateway.s3.operation.object;
 
-import io.coffer.common.metadata.VersionChange;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.object.VersionChange;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.VersionIds;

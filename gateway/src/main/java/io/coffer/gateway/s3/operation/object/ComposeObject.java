@@ -1,12 +1,12 @@
 package io.coffer.gateway.s3.operation.object;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketCommand.ComposeSource;
-import io.coffer.common.metadata.ObjectAttributes;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.CompleteReply;
+import io.coffer.common.metadata.object.ComposeSource;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -97,10 +97,10 @@ public final class ComposeObject implements Operation {
             sources.add(source(request, bucket, component));
         }
         try {
-            Reply.CompleteReply reply = metadata.tell(
+            CompleteReply reply = metadata.tell(
                     bucket,
                     key,
-                    partition -> new BucketCommand.ComposeObject(
+                    partition -> new ObjectCommand.ComposeObject(
                             partition, key, written.owner(), sources, attributes, condition, bucket.versioning()));
             Headers.Builder response = Appends.response(reply, chosen);
             expiry.ofObject(bucket, key, reply.size(), attributes.tags(), reply.modifiedMillis(), response);

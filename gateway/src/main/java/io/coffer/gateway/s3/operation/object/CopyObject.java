@@ -1,15 +1,15 @@
 package io.coffer.gateway.s3.operation.object;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.StoredChecksum;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -262,10 +262,10 @@ public final class CopyObject implements Operation {
             StoredChecksum checksum = digests == null || wanted == null ? version.checksum() : digests.stored(wanted);
             ObjectAttributes attributes = change.attributesOf(version)
                     .withEncryption(encrypted.chosen().encryption());
-            Reply.PutReply reply = stored.commit(() -> metadata.tell(
+            PutReply reply = stored.commit(() -> metadata.tell(
                     bucket,
                     key,
-                    partition -> new BucketCommand.PutObject(
+                    partition -> new ObjectCommand.PutObject(
                             partition,
                             key,
                             change.written().owner(),

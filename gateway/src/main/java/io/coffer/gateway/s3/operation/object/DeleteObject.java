@@ -1,11 +1,12 @@
 package io.coffer.gateway.s3.operation.object;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.DeleteReply;
+import io.coffer.common.metadata.object.DeleteTarget;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.Keys;
@@ -48,16 +49,16 @@ public final class DeleteObject implements Operation {
         Keys.check(key);
         String versionId = request.query().first(VersionIds.PARAMETER);
         VersionSelector version = versionId == null ? null : VersionIds.of(versionId);
-        BucketCommand.DeleteTarget target = DeleteConditions.target(key, version, request.headers());
+        DeleteTarget target = DeleteConditions.target(key, version, request.headers());
         Bucket bucket = buckets.of(request);
         DeleteConditions.refuseBypass(request.headers(), bucket);
-        Reply.DeleteReply reply;
+        DeleteReply reply;
         try {
             reply = metadata.tell(
                     bucket,
                     key,
                     partition ->
-                            new BucketCommand.DeleteObject(partition, target, bucket.versioning(), bucket.owner()));
+                            new ObjectCommand.DeleteObject(partition, target, bucket.versioning(), bucket.owner()));
             if (reply.refusal() != null) {
                 throw new RefusedException(reply.refusal());
             }

@@ -1,13 +1,13 @@
 package io.coffer.gateway.s3.operation.object;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketCommand.DeleteTarget;
-import io.coffer.common.metadata.Partition;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.object.DeleteReply;
+import io.coffer.common.metadata.object.DeleteTarget;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.client.Refusals;
 import io.coffer.gateway.error.RequestError;
@@ -144,12 +144,12 @@ public final class DeleteObjects implements Operation {
 
     private void delete(Bucket bucket, List<Planned> planned, @Nullable Outcome[] outcomes) throws RequestException {
         List<DeleteTarget> targets = planned.stream().map(Planned::target).toList();
-        List<Reply.DeleteReply> replies;
+        List<DeleteReply> replies;
         try {
             replies = metadata.tell(
                             bucket,
                             targets.getFirst().key(),
-                            partition -> new BucketCommand.DeleteObjects(
+                            partition -> new ObjectCommand.DeleteObjects(
                                     partition, targets, bucket.versioning(), bucket.owner()))
                     .replies();
         } catch (RefusedException e) {
@@ -161,7 +161,7 @@ public final class DeleteObjects implements Operation {
         }
     }
 
-    private static Outcome outcome(Planned planned, Reply.DeleteReply reply) {
+    private static Outcome outcome(Planned planned, DeleteReply reply) {
         Refusal refusal = reply.refusal();
         if (refusal != null) {
             return failed(

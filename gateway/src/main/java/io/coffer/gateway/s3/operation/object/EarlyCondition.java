@@ -1,12 +1,13 @@
 package io.coffer.gateway.s3.operation.object;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.VersionSelector;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.WriteConditions;
@@ -44,8 +45,7 @@ final class EarlyCondition {
             ObjectVersion current = metadata.ask(
                             bucket,
                             key,
-                            partition -> new BucketQuery.GetObject(
-                                    partition, key, VersionSelector.LATEST, BucketQuery.Window.NONE))
+                            partition -> new ObjectQuery.GetObject(partition, key, VersionSelector.LATEST, Window.NONE))
                     .version();
             if (current.deleteMarker()) {
                 requireNoMatch(key, condition);

@@ -1,12 +1,14 @@
 package io.coffer.gateway.s3.operation.object;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.StoredChecksum;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.upload.PartsPage;
+import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -140,10 +142,7 @@ public final class GetObjectAttributes implements Operation {
 
     private ObjectVersion find(Bucket bucket, String key, VersionSelector asked) throws RequestException {
         try {
-            return metadata.ask(
-                            bucket,
-                            key,
-                            partition -> new BucketQuery.GetObject(partition, key, asked, BucketQuery.Window.NONE))
+            return metadata.ask(bucket, key, partition -> new ObjectQuery.GetObject(partition, key, asked, Window.NONE))
                     .version();
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, key, asked);
@@ -169,8 +168,8 @@ public final class GetObjectAttributes implements Operation {
             throws RequestException {
         String key = version.key();
         try {
-            Reply.PartsPage found = metadata.ask(
-                    bucket, key, partition -> new BucketQuery.ListObjectParts(partition, key, asked, marker, maxParts));
+            PartsPage found = metadata.ask(
+                    bucket, key, partition -> new UploadQuery.ListObjectParts(partition, key, asked, marker, maxParts));
             return new ObjectAttributesResult.Page(marker, maxParts, found.truncated(), found.parts());
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, key, asked);

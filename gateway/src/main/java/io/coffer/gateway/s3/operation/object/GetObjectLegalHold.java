@@ -1,7 +1,7 @@
 package io.coffer.gateway.s3.operation.object;
 
-import io.coffer.common.metadata.VersionLock;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;

@@ -1,8 +1,8 @@
 package io.coffer.gateway.s3.operation.object;
 
-import io.coffer.common.metadata.RetentionMode;
-import io.coffer.common.metadata.VersionLock;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;

@@ -1,13 +1,14 @@
 package io.coffer.gateway.s3.operation.object;
 
-import io.coffer.common.metadata.AccessControlList;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.VersionChange;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionChange;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.request.Request;
@@ -27,8 +28,7 @@ final class ObjectGrants {
             ObjectVersion found = metadata.ask(
                             bucket,
                             request.key(),
-                            partition ->
-                                    new BucketQuery.GetObject(partition, request.key(), asked, BucketQuery.Window.NONE))
+                            partition -> new ObjectQuery.GetObject(partition, request.key(), asked, Window.NONE))
                     .version();
             if (found.deleteMarker()) {
                 throw ObjectErrors.deleteMarker(found, asked, request.method());
@@ -45,7 +45,7 @@ final class ObjectGrants {
             metadata.tell(
                     bucket,
                     request.key(),
-                    partition -> new BucketCommand.ChangeVersion(
+                    partition -> new ObjectCommand.ChangeVersion(
                             partition, request.key(), version, new VersionChange.Grants(acl)));
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, request.key(), version);

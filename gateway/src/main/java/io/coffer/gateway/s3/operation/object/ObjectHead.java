@@ -1,8 +1,8 @@
 package io.coffer.gateway.s3.operation.object;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.ObjectVersion;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.header.ContentHeaders;
 import io.coffer.gateway.header.HttpDate;
 import io.coffer.gateway.header.VersionIds;

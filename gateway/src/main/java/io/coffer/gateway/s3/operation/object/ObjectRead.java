@@ -1,17 +1,18 @@
 package io.coffer.gateway.s3.operation.object;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.BucketQuery.Window;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.ObjectPart;
-import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.StoredChecksum;
-import io.coffer.common.metadata.VersionLock;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.upload.ObjectPart;
+import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -87,7 +88,7 @@ final class ObjectRead {
             Headers headers,
             long length,
             Bucket bucket,
-            Reply.ObjectReply reply,
+            ObjectReply reply,
             @Nullable DataKeys keys) {
         boolean hasBody() {
             return status != NOT_MODIFIED;
@@ -115,7 +116,7 @@ final class ObjectRead {
 
         Bucket bucket = buckets.of(request);
         Window whole = withBytes ? new Window.Range(0, Long.MAX_VALUE) : Window.NONE;
-        Reply.ObjectReply reply = ask(bucket, key, version, window(part, range, whole));
+        ObjectReply reply = ask(bucket, key, version, window(part, range, whole));
         ObjectVersion found = reply.version();
         if (found.deleteMarker()) {
             throw ObjectErrors.deleteMarker(found, version, request.method());
@@ -185,10 +186,9 @@ final class ObjectRead {
         return access.ask(new AccessQuestion(request, actions, request.target(), bucket, versionId)) != null;
     }
 
-    private Reply.ObjectReply ask(Bucket bucket, String key, VersionSelector version, Window window)
-            throws RequestException {
+    private ObjectReply ask(Bucket bucket, String key, VersionSelector version, Window window) throws RequestException {
         try {
-            return metadata.ask(bucket, key, partition -> new BucketQuery.GetObject(partition, key, version, window));
+            return metadata.ask(bucket, key, partition -> new ObjectQuery.GetObject(partition, key, version, window));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_PART && window instanceof Window.Part(int number)) {
                 int parts = ask(bucket, key, version, Window.NONE).version().parts();
@@ -248,7 +248,7 @@ final class ObjectRead {
             List<ObjectPart> parts = metadata.ask(
                             bucket,
                             found.key(),
-                            partition -> new BucketQuery.ListObjectParts(partition, found.key(), version, part - 1, 1))
+                            partition -> new UploadQuery.ListObjectParts(partition, found.key(), version, part - 1, 1))
                     .parts();
             StoredChecksum own = parts.isEmpty() ? null : parts.getFirst().checksum();
             if (own != null && own.algorithm() == checksum.algorithm()) {

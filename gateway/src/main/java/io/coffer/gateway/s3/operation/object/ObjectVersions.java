@@ -1,15 +1,16 @@
 package io.coffer.gateway.s3.operation.object;
 
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.BucketQuery;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.ObjectVersion;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.VersionChange;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.VersionChange;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.Keys;
@@ -43,10 +44,10 @@ final class ObjectVersions {
             find(bucket, request, version);
         }
         try {
-            Reply.PutReply changed = metadata.tell(
+            PutReply changed = metadata.tell(
                     bucket,
                     request.key(),
-                    partition -> new BucketCommand.ChangeVersion(
+                    partition -> new ObjectCommand.ChangeVersion(
                             partition, request.key(), request.permit().selector(version), change));
             Headers.Builder response = new Headers.Builder();
             VersionIds.write(bucket, changed.version(), changed.nullVersion(), response);
@@ -83,8 +84,7 @@ final class ObjectVersions {
             ObjectVersion found = metadata.ask(
                             bucket,
                             request.key(),
-                            partition -> new BucketQuery.GetObject(
-                                    partition, request.key(), version, BucketQuery.Window.NONE))
+                            partition -> new ObjectQuery.GetObject(partition, request.key(), version, Window.NONE))
                     .version();
             if (found.deleteMarker()) {
                 throw ObjectErrors.deleteMarker(found, version, request.method());

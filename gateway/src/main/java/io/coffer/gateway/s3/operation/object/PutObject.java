@@ -1,13 +1,13 @@
 package io.coffer.gateway.s3.operation.object;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.ObjectAttributes;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.StoredChecksum;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.UnofferedHeaders;
@@ -101,10 +101,10 @@ public final class PutObject implements Operation {
             expected.verify(digests, request.body());
             StoredChecksum checksum = digests.stored(algorithm);
             String etag = chosen.etag(digests);
-            Reply.PutReply reply = stored.commit(() -> metadata.tell(
+            PutReply reply = stored.commit(() -> metadata.tell(
                     bucket,
                     key,
-                    partition -> new BucketCommand.PutObject(
+                    partition -> new ObjectCommand.PutObject(
                             partition,
                             key,
                             written.owner(),

@@ -1,9 +1,9 @@
 package io.coffer.gateway.s3.operation.object;
 
-import io.coffer.common.metadata.AccessControlList;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.ObjectVersion;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.access.acl.AclMode;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;

@@ -1,6 +1,6 @@
 package io.coffer.gateway.s3.operation.object;
 
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.request.AccessCheck;

@@ -3,13 +3,13 @@ package io.coffer.gateway.s3.operation.object;
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.checksum.Checksummer;
 import io.coffer.common.id.VersionId;
-import io.coffer.common.metadata.Bucket;
-import io.coffer.common.metadata.BucketCommand;
-import io.coffer.common.metadata.ClientToken;
-import io.coffer.common.metadata.ObjectCondition;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.VersionSelector;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ClientToken;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectCondition;
+import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -93,10 +93,10 @@ public final class RenameObject implements Operation {
         VersionId version = permit instanceof Permit.Only(VersionId decided) ? decided : null;
         ClientToken token = token(request, bucket, source, sourceCondition, condition);
         try {
-            Reply.PutReply reply = metadata.tell(
+            PutReply reply = metadata.tell(
                     bucket,
                     key,
-                    partition -> new BucketCommand.RenameObject(
+                    partition -> new ObjectCommand.RenameObject(
                             partition,
                             source,
                             version,

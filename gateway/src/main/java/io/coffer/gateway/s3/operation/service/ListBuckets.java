@@ -1,10 +1,10 @@
 package io.coffer.gateway.s3.operation.service;
 
-import io.coffer.common.metadata.Account;
-import io.coffer.common.metadata.Bucket;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemQuery;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.client.Refusals;
 import io.coffer.gateway.error.RequestError;
@@ -49,7 +49,7 @@ public final class ListBuckets implements Operation {
         };
         String prefix = request.query().first("prefix");
         String token = ListParameters.text(request, "continuation-token");
-        Reply.BucketsReply page = ask(new SystemQuery.ListBuckets(
+        BucketsReply page = ask(new BucketQuery.ListBuckets(
                 account.id(),
                 prefix == null ? "" : prefix,
                 token.isEmpty() ? "" : ContinuationToken.parse(token),
@@ -64,7 +64,7 @@ public final class ListBuckets implements Operation {
                 200, Headers.EMPTY, new ListBucketsResult(account.canonicalId(), visible, prefix, next).toXml());
     }
 
-    private Reply.BucketsReply ask(SystemQuery.ListBuckets query) throws RequestException {
+    private BucketsReply ask(BucketQuery.ListBuckets query) throws RequestException {
         try {
             return metadata.ask(query);
         } catch (RefusedException e) {

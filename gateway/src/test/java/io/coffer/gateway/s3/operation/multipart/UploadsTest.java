@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.UploadId;
-import io.coffer.common.metadata.ObjectAttributes;
-import io.coffer.common.metadata.SystemCommand;
-import io.coffer.common.metadata.Upload;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.time.WallClock;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -35,7 +35,7 @@ class UploadsTest {
         assertThat(uploads.algorithmOfPart(WITHOUT_ALGORITHM, ChecksumAlgorithm.CRC32))
                 .isEqualTo(ChecksumAlgorithm.CRC32);
         assertThat(uploads.algorithmOfPart(WITHOUT_ALGORITHM, null)).isEqualTo(ChecksumAlgorithm.DEFAULT);
-        group.tell(new SystemCommand.RaiseClusterVersion(2));
+        group.tell(new ClusterCommand.RaiseClusterVersion(2));
         assertThat(uploads.algorithmOfPart(WITHOUT_ALGORITHM, ChecksumAlgorithm.CRC32))
                 .isEqualTo(ChecksumAlgorithm.DEFAULT);
     }

@@ -1,0 +1,5 @@
+/** What all conversions to and from protobuf messages share: identifiers, byte fields and parsing. */
+@NullMarked
+package io.coffer.common.codec;
+
+import org.jspecify.annotations.NullMarked;

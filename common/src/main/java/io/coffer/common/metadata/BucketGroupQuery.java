@@ -1,0 +1,4 @@
+package io.coffer.common.metadata;
+
+/** A query that is sent to a bucket group. */
+public non-sealed interface BucketGroupQuery<R extends Reply> extends Query<R> {}

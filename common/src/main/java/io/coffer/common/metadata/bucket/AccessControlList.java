@@ -1,0 +1,109 @@
+package io.coffer.common.metadata.bucket;
+
+import io.coffer.proto.metadata.ValueMessages;
+import java.util.List;
+
+/** Who may do what with a bucket or an object, beside what policies say. Who owns it is told elsewhere. */
+public record AccessControlList(List<Grant> grants) {
+    /** More than these are in no list: Amazon's bound. */
+    public static final int MAX_GRANTS = 100;
+
+    public AccessControlList {
+        if (grants.size() > MAX_GRANTS) {
+            throw new IllegalArgumentException("too many grants: " + grants.size());
+        }
+        grants = List.copyOf(grants);
+    }
+
+    /** What is granted. */
+    public enum Permission {
+        READ,
+        WRITE,
+        READ_ACP,
+        WRITE_ACP,
+        FULL_CONTROL;
+
+        /** Whether who has this has the other one too. */
+        public boolean includes(Permission other) {
+            return this == FULL_CONTROL || this == other;
+        }
+
+        public ValueMessages.Permission toMessage() {
+            return switch (this) {
+                case READ -> ValueMessages.Permission.READ;
+                case WRITE -> ValueMessages.Permission.WRITE;
+                case READ_ACP -> ValueMessages.Permission.READ_ACP;
+                case WRITE_ACP -> ValueMessages.Permission.WRITE_ACP;
+                case FULL_CONTROL -> ValueMessages.Permission.FULL_CONTROL;
+            };
+        }
+
+        public static Permission fromMessage(ValueMessages.Permission m) {
+            return switch (m) {
+                case READ -> Permission.READ;
+                case WRITE -> Permission.WRITE;
+                case READ_ACP -> Permission.READ_ACP;
+                case WRITE_ACP -> Permission.WRITE_ACP;
+                case FULL_CONTROL -> Permission.FULL_CONTROL;
+                case NO_PERMISSION, UNRECOGNIZED -> throw new IllegalArgumentException("unknown permission");
+            };
+        }
+    }
+
+    /** To whom. */
+    public sealed interface Grantee {
+        /** @param canonicalId of the account */
+        record User(String canonicalId) implements Grantee {}
+
+        /** Everybody, signed requests or not. */
+        record AllUsers() implements Grantee {}
+
+        /** Every account there is. */
+        record AuthenticatedUsers() implements Grantee {}
+
+        /** Those who deliver access logs. */
+        record LogDelivery() implements Grantee {}
+
+        static Grantee fromMessage(ValueMessages.GranteeGroup m) {
+            return switch (m) {
+                case ALL_USERS -> new Grantee.AllUsers();
+                case AUTHENTICATED_USERS -> new Grantee.AuthenticatedUsers();
+                case LOG_DELIVERY -> new Grantee.LogDelivery();
+                case NO_GROUP, UNRECOGNIZED -> throw new IllegalArgumentException("unknown group of grantees");
+            };
+        }
+    }
+
+    public record Grant(Grantee grantee, Permission permission) {
+        public ValueMessages.Grant toMessage() {
+            ValueMessages.Grant.Builder m = ValueMessages.Grant.newBuilder().setPermission(permission.toMessage());
+            switch (grantee) {
+                case Grantee.User(String canonicalId) -> m.setCanonicalId(canonicalId);
+                case Grantee.AllUsers() -> m.setGroup(ValueMessages.GranteeGroup.ALL_USERS);
+                case Grantee.AuthenticatedUsers() -> m.setGroup(ValueMessages.GranteeGroup.AUTHENTICATED_USERS);
+                case Grantee.LogDelivery() -> m.setGroup(ValueMessages.GranteeGroup.LOG_DELIVERY);
+            }
+            return m.build();
+        }
+
+        public static Grant fromMessage(ValueMessages.Grant m) {
+            Grantee grantee = switch (m.getGranteeCase()) {
+                case CANONICAL_ID -> new Grantee.User(m.getCanonicalId());
+                case GROUP -> Grantee.fromMessage(m.getGroup());
+                case GRANTEE_NOT_SET -> throw new IllegalArgumentException("a grant to nobody");
+            };
+            return new Grant(grantee, Permission.fromMessage(m.getPermission()));
+        }
+    }
+
+    public ValueMessages.AccessControlList toMessage() {
+        ValueMessages.AccessControlList.Builder m = ValueMessages.AccessControlList.newBuilder();
+        grants.forEach(grant -> m.addGrants(grant.toMessage()));
+        return m.build();
+    }
+
+    public static AccessControlList fromMessage(ValueMessages.AccessControlList m) {
+        return new AccessControlList(
+                m.getGrantsList().stream().map(Grant::fromMessage).toList());
+    }
+}

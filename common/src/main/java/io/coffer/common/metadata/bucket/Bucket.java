@@ -1,0 +1,108 @@
+package io.coffer.common.metadata.bucket;
+
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.codec.Messages;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.id.BucketId;
+import io.coffer.proto.metadata.ValueMessages;
+import java.util.List;
+
+/**
+ * A bucket.
+ *
+ * @param name as its creator spelled it
+ * @param region where the creator asked for it; {@code us-east-1} when nothing was asked
+ * @param policy the protection policy of its new extents; empty for the cluster's default
+ * @param partitions in key order; together they cover every key exactly once
+ */
+public record Bucket(
+        BucketId id,
+        String name,
+        AccountId owner,
+        String region,
+        long createdMillis,
+        State state,
+        String policy,
+        List<Partition> partitions,
+        BucketSettings settings) {
+    /** A bucket's life. Only {@link #ACTIVE} buckets exist for S3 clients, and those that are being deleted until they are. */
+    public enum State {
+        CREATING,
+        ACTIVE,
+        DELETING
+    }
+
+    public Bucket {
+        partitions = List.copyOf(partitions);
+    }
+
+    /** A bucket of which nothing is set but versioning. */
+    public Bucket(
+            BucketId id,
+            String name,
+            AccountId owner,
+            String region,
+            long createdMillis,
+            State state,
+            Versioning versioning,
+            String policy,
+            List<Partition> partitions) {
+        this(id, name, owner, region, createdMillis, state, policy, partitions, BucketSettings.of(versioning));
+    }
+
+    public Versioning versioning() {
+        return settings.partition().versioning();
+    }
+
+    public Bucket withState(State newState) {
+        return new Bucket(id, name, owner, region, createdMillis, newState, policy, partitions, settings);
+    }
+
+    public Bucket withSettings(BucketSettings newSettings) {
+        return new Bucket(id, name, owner, region, createdMillis, state, policy, partitions, newSettings);
+    }
+
+    public ValueMessages.Bucket toMessage() {
+        ValueMessages.Bucket.Builder m = ValueMessages.Bucket.newBuilder()
+                .setId(id.value())
+                .setName(name)
+                .setOwner(IdCodec.encode(owner))
+                .setRegion(region)
+                .setCreatedMillis(createdMillis)
+                .setState(
+                        switch (state) {
+                            case CREATING -> ValueMessages.BucketState.CREATING;
+                            case ACTIVE -> ValueMessages.BucketState.ACTIVE;
+                            case DELETING -> ValueMessages.BucketState.DELETING;
+                        })
+                .setVersioning(versioning().toMessage())
+                .setPolicy(policy);
+        partitions.forEach(partition -> m.addPartitions(partition.toMessage()));
+        ValueMessages.BucketSettings settings = this.settings.toMessage();
+        if (settings != null) {
+            m.setSettings(settings);
+        }
+        return m.build();
+    }
+
+    public static Bucket fromMessage(ValueMessages.Bucket m) {
+        Versioning versioning = Versioning.fromMessage(m.getVersioning());
+        return new Bucket(
+                new BucketId(m.getId()),
+                m.getName(),
+                IdCodec.account(m.getOwner()),
+                m.getRegion(),
+                m.getCreatedMillis(),
+                switch (m.getState()) {
+                    case CREATING -> State.CREATING;
+                    case ACTIVE -> State.ACTIVE;
+                    case DELETING -> State.DELETING;
+                    case UNRECOGNIZED -> throw new IllegalArgumentException("unknown bucket state");
+                },
+                m.getPolicy(),
+                Messages.map(m.getPartitionsList(), Partition::fromMessage),
+                m.hasSettings()
+                        ? BucketSettings.fromMessage(versioning, m.getSettings())
+                        : BucketSettings.of(versioning));
+    }
+}

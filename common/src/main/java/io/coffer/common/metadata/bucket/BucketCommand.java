@@ -1,0 +1,236 @@
+package io.coffer.common.metadata.bucket;
+
+import com.google.protobuf.ByteString;
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.codec.Messages;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.SystemGroupCommand;
+import io.coffer.common.metadata.encryption.BucketEncryption;
+import io.coffer.proto.metadata.CommandMessages;
+import io.coffer.proto.metadata.ValueMessages;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Commands that change the names, settings, documents and purges of buckets. */
+public sealed interface BucketCommand<R extends Reply> extends SystemGroupCommand<R> {
+    /**
+     * Takes the name and plans the first partition; the bucket is CREATING until {@link ActivateBucket}. A CREATING bucket of
+     * the same owner is answered again, so that an interrupted creation can be finished. BUCKET_OWNED_BY_YOU, BUCKET_EXISTS.
+     *
+     * @param foldedName the form in which names must be unique
+     * @param settings those it begins with; it has no documents yet
+     */
+    record CreateBucket(
+            String name, String foldedName, AccountId owner, String region, String policy, BucketSettings settings)
+            implements BucketCommand<BucketReply> {
+        /** A bucket of which nothing is set but versioning. */
+        public CreateBucket(
+                String name, String foldedName, AccountId owner, String region, String policy, Versioning versioning) {
+            this(name, foldedName, owner, region, policy, BucketSettings.of(versioning));
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            CommandMessages.CreateBucket.Builder m = envelope.getCreateBucketBuilder()
+                    .setName(name)
+                    .setFoldedName(foldedName)
+                    .setOwner(IdCodec.encode(owner))
+                    .setRegion(region)
+                    .setPolicy(policy)
+                    .setVersioning(this.settings.partition().versioning().toMessage());
+            ValueMessages.BucketSettings settings = this.settings.toMessage();
+            if (settings != null) {
+                m.setSettings(settings);
+            }
+        }
+
+        public static CreateBucket fromMessage(CommandMessages.CreateBucket m) {
+            Versioning versioning = Versioning.fromMessage(m.getVersioning());
+            return new CreateBucket(
+                    m.getName(),
+                    m.getFoldedName(),
+                    IdCodec.account(m.getOwner()),
+                    m.getRegion(),
+                    m.getPolicy(),
+                    m.hasSettings()
+                            ? BucketSettings.fromMessage(versioning, m.getSettings())
+                            : BucketSettings.of(versioning));
+        }
+    }
+
+    /** Makes a CREATING bucket visible once its partitions are open. Idempotent. */
+    record ActivateBucket(BucketId bucket) implements BucketCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getActivateBucketBuilder().setBucket(bucket.value());
+        }
+
+        public static ActivateBucket fromMessage(CommandMessages.ActivateBucket m) {
+            return new ActivateBucket(new BucketId(m.getBucket()));
+        }
+    }
+
+    /** Marks the intent to delete, before its partitions are closed. Idempotent. */
+    record BeginBucketDeletion(BucketId bucket) implements BucketCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getBeginBucketDeletionBuilder().setBucket(bucket.value());
+        }
+
+        public static BeginBucketDeletion fromMessage(CommandMessages.BeginBucketDeletion m) {
+            return new BeginBucketDeletion(new BucketId(m.getBucket()));
+        }
+    }
+
+    /** Takes the intent back, when a partition was not empty; its closed partitions have been reopened. A purge goes on. */
+    record CancelBucketDeletion(BucketId bucket) implements BucketCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getCancelBucketDeletionBuilder().setBucket(bucket.value());
+        }
+
+        public static CancelBucketDeletion fromMessage(CommandMessages.CancelBucketDeletion m) {
+            return new CancelBucketDeletion(new BucketId(m.getBucket()));
+        }
+    }
+
+    /** Marks the intent to delete a bucket with everything in it that isn't locked. Idempotent. */
+    record BeginPurge(BucketId bucket) implements BucketCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getBeginPurgeBuilder().setBucket(bucket.value());
+        }
+
+        public static BeginPurge fromMessage(CommandMessages.BeginPurge m) {
+            return new BeginPurge(new BucketId(m.getBucket()));
+        }
+    }
+
+    /**
+     * Says how far a purge is. Unknown ones change nothing.
+     *
+     * @param ended that only locked versions are left: its partitions are open again, and so is the bucket then
+     */
+    record NotePurge(BucketId bucket, long versions, long bytes, long kept, boolean ended)
+            implements BucketCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.setNotePurge(CommandMessages.NotePurge.newBuilder()
+                    .setBucket(bucket.value())
+                    .setVersions(versions)
+                    .setBytes(bytes)
+                    .setKept(kept)
+                    .setEnded(ended));
+        }
+
+        public static NotePurge fromMessage(CommandMessages.NotePurge m) {
+            return new NotePurge(new BucketId(m.getBucket()), m.getVersions(), m.getBytes(), m.getKept(), m.getEnded());
+        }
+    }
+
+    /** Frees the name, after every partition was closed. Idempotent. */
+    record FinishBucketDeletion(BucketId bucket) implements BucketCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getFinishBucketDeletionBuilder().setBucket(bucket.value());
+        }
+
+        public static FinishBucketDeletion fromMessage(CommandMessages.FinishBucketDeletion m) {
+            return new FinishBucketDeletion(new BucketId(m.getBucket()));
+        }
+    }
+
+    /**
+     * Changes one setting of a bucket. INVALID_BUCKET_STATE when others forbid it: versioning can't be suspended where versions can be
+     * locked, and they can be locked only where versioning is enabled. What partitions must know too is in force when they have it
+     * and {@link NoteSettingsApplied} says so.
+     */
+    record SetBucketSetting(BucketId bucket, BucketSetting setting) implements BucketCommand<BucketReply> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            CommandMessages.SetBucketSetting.Builder m =
+                    CommandMessages.SetBucketSetting.newBuilder().setBucket(bucket.value());
+            switch (setting) {
+                case BucketSetting.Versions(Versioning versioning) -> m.setVersioning(versioning.toMessage());
+                case BucketSetting.Locks(ObjectLock lock) -> m.setLock(lock.toMessage());
+                case BucketSetting.OwnershipControls(ObjectOwnership ownership) ->
+                    m.setOwnership(ObjectOwnership.toMessage(ownership));
+                case BucketSetting.PublicAccess(PublicAccessBlock block) -> {
+                    if (block == null) {
+                        m.setNoPublicAccessBlock(true);
+                    } else {
+                        m.setPublicAccessBlock(block.toMessage());
+                    }
+                }
+                case BucketSetting.AccelerationSuspended() -> m.setAccelerationSuspended(true);
+                case BucketSetting.Encrypted(BucketEncryption encryption) -> {
+                    if (encryption == null) {
+                        m.setNoEncryption(true);
+                    } else {
+                        m.setEncryption(encryption.toMessage());
+                    }
+                }
+            }
+            envelope.setSetBucketSetting(m);
+        }
+
+        public static SetBucketSetting fromMessage(CommandMessages.SetBucketSetting m) {
+            return new SetBucketSetting(
+                    new BucketId(m.getBucket()),
+                    switch (m.getSettingCase()) {
+                        case VERSIONING -> new BucketSetting.Versions(Versioning.fromMessage(m.getVersioning()));
+                        case LOCK -> new BucketSetting.Locks(ObjectLock.fromMessage(m.getLock()));
+                        case OWNERSHIP ->
+                            new BucketSetting.OwnershipControls(ObjectOwnership.fromMessage(m.getOwnership()));
+                        case PUBLIC_ACCESS_BLOCK ->
+                            new BucketSetting.PublicAccess(PublicAccessBlock.fromMessage(m.getPublicAccessBlock()));
+                        case NO_PUBLIC_ACCESS_BLOCK -> new BucketSetting.PublicAccess(null);
+                        case ACCELERATION_SUSPENDED -> new BucketSetting.AccelerationSuspended();
+                        case ENCRYPTION -> new BucketSetting.Encrypted(BucketEncryption.fromMessage(m.getEncryption()));
+                        case NO_ENCRYPTION -> new BucketSetting.Encrypted(null);
+                        case SETTING_NOT_SET -> throw new IllegalArgumentException("an unknown or empty setting");
+                    });
+        }
+    }
+
+    /**
+     * Stores a document of a bucket in the place of the one before.
+     *
+     * @param content null to have none
+     */
+    record SetBucketDocument(
+            BucketId bucket, DocumentKind kind, @Nullable ByteBuffer content) implements BucketCommand<BucketReply> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            CommandMessages.SetBucketDocument.Builder m = CommandMessages.SetBucketDocument.newBuilder()
+                    .setBucket(bucket.value())
+                    .setKind(kind.toMessage());
+            if (content != null) {
+                m.setContent(Messages.wrap(content));
+            }
+            envelope.setSetBucketDocument(m);
+        }
+
+        public static SetBucketDocument fromMessage(CommandMessages.SetBucketDocument m) {
+            ByteString content = m.getContent();
+            return new SetBucketDocument(
+                    new BucketId(m.getBucket()),
+                    DocumentKind.fromMessage(m.getKind()),
+                    m.hasContent() ? content.asReadOnlyByteBuffer() : null);
+        }
+    }
+
+    /** Says that every partition has the settings of a revision, or later ones. Idempotent. */
+    record NoteSettingsApplied(BucketId bucket, long revision) implements BucketCommand<BucketReply> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getNoteSettingsAppliedBuilder().setBucket(bucket.value()).setRevision(revision);
+        }
+
+        public static NoteSettingsApplied fromMessage(CommandMessages.NoteSettingsApplied m) {
+            return new NoteSettingsApplied(new BucketId(m.getBucket()), m.getRevision());
+        }
+    }
+}

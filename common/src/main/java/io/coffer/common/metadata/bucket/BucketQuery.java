@@ -1,0 +1,76 @@
+package io.coffer.common.metadata.bucket;
+
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.SystemGroupQuery;
+import io.coffer.proto.metadata.QueryMessages;
+import org.jspecify.annotations.Nullable;
+
+/** Queries about the names, settings, documents and purges of buckets. */
+public sealed interface BucketQuery<R extends Reply> extends SystemGroupQuery<R> {
+    /** The bucket that this (folded) name means, in any state; NO_SUCH_BUCKET. */
+    record GetBucket(String foldedName) implements BucketQuery<BucketReply> {
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getGetBucketBuilder().setFoldedName(foldedName);
+        }
+
+        public static GetBucket fromMessage(QueryMessages.GetBucket m) {
+            return new GetBucket(m.getFoldedName());
+        }
+    }
+
+    /**
+     * Buckets by name.
+     *
+     * @param owner whose, or null for all
+     * @param after exclusive start; empty for the beginning
+     * @param region only of this region; empty for all
+     * @param limit at most 10,000
+     */
+    record ListBuckets(@Nullable AccountId owner, String prefix, String after, String region, int limit)
+            implements BucketQuery<BucketsReply> {
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            QueryMessages.ListBuckets.Builder m = envelope.getListBucketsBuilder()
+                    .setPrefix(prefix)
+                    .setAfter(after)
+                    .setRegion(region)
+                    .setLimit(limit);
+            if (owner != null) {
+                m.setOwner(IdCodec.encode(owner));
+            }
+        }
+
+        public static ListBuckets fromMessage(QueryMessages.ListBuckets m) {
+            return new ListBuckets(
+                    m.hasOwner() ? IdCodec.account(m.getOwner()) : null,
+                    m.getPrefix(),
+                    m.getAfter(),
+                    m.getRegion(),
+                    m.getLimit());
+        }
+    }
+
+    /** A document of a bucket; NO_SUCH_BUCKET, NO_SUCH_DOCUMENT. */
+    record GetBucketDocument(BucketId bucket, DocumentKind kind) implements BucketQuery<BucketDocumentReply> {
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getGetBucketDocumentBuilder().setBucket(bucket.value()).setKind(kind.toMessage());
+        }
+
+        public static GetBucketDocument fromMessage(QueryMessages.GetBucketDocument m) {
+            return new GetBucketDocument(new BucketId(m.getBucket()), DocumentKind.fromMessage(m.getKind()));
+        }
+    }
+
+    /** Purges that are under way, and behind them those that have ended at locked versions; at most 1,000. */
+    record ListPurges() implements BucketQuery<PurgesReply> {
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getListPurgesBuilder();
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.coffer.common.metadata.bucket;
+
+import io.coffer.proto.metadata.ValueMessages;
+
+/** The settings of a bucket that are documents: kept whole, fetched by who needs them. */
+public enum DocumentKind {
+    POLICY,
+    CORS,
+    TAGGING,
+    LIFECYCLE,
+    ACL;
+
+    public ValueMessages.DocumentKind toMessage() {
+        return switch (this) {
+            case POLICY -> ValueMessages.DocumentKind.POLICY;
+            case CORS -> ValueMessages.DocumentKind.CORS;
+            case TAGGING -> ValueMessages.DocumentKind.TAGGING;
+            case LIFECYCLE -> ValueMessages.DocumentKind.LIFECYCLE;
+            case ACL -> ValueMessages.DocumentKind.ACL;
+        };
+    }
+
+    public static DocumentKind fromMessage(ValueMessages.DocumentKind m) {
+        return switch (m) {
+            case POLICY -> DocumentKind.POLICY;
+            case CORS -> DocumentKind.CORS;
+            case TAGGING -> DocumentKind.TAGGING;
+            case LIFECYCLE -> DocumentKind.LIFECYCLE;
+            case ACL -> DocumentKind.ACL;
+            case NO_DOCUMENT, UNRECOGNIZED -> throw new IllegalArgumentException("unknown kind of document");
+        };
+    }
+}

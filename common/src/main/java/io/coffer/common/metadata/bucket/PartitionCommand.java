@@ -1,0 +1,81 @@
+package io.coffer.common.metadata.bucket;
+
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.PartitionId;
+import io.coffer.common.metadata.BucketGroupCommand;
+import io.coffer.common.metadata.Reply;
+import io.coffer.proto.metadata.CommandMessages;
+
+/** Commands that change the partitions that a bucket group serves. */
+public sealed interface PartitionCommand<R extends Reply> extends BucketGroupCommand<R> {
+    /** Starts serving a partition; one that is served gets the settings, like {@link ApplySettings}. Idempotent. */
+    record OpenPartition(BucketId bucket, Partition partition, PartitionSettings settings)
+            implements PartitionCommand<Reply.Done> {
+        /** A partition that goes by what commands say. */
+        public OpenPartition(BucketId bucket, Partition partition) {
+            this(bucket, partition, PartitionSettings.UNTOLD);
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            CommandMessages.OpenPartition.Builder m =
+                    envelope.getOpenPartitionBuilder().setBucket(bucket.value()).setPartition(partition.toMessage());
+            if (!settings.equals(PartitionSettings.UNTOLD)) {
+                m.setSettings(settings.toMessage());
+            }
+        }
+
+        public static OpenPartition fromMessage(CommandMessages.OpenPartition m) {
+            return new OpenPartition(
+                    new BucketId(m.getBucket()),
+                    Partition.fromMessage(m.getPartition()),
+                    PartitionSettings.fromMessage(m.getSettings()));
+        }
+    }
+
+    /** Tells a partition, also a closed one, its settings. Those of an older revision than its own change nothing. Idempotent. */
+    record ApplySettings(BucketId bucket, PartitionId partition, PartitionSettings settings)
+            implements PartitionCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getApplySettingsBuilder()
+                    .setBucket(bucket.value())
+                    .setPartition(partition.value())
+                    .setSettings(settings.toMessage());
+        }
+
+        public static ApplySettings fromMessage(CommandMessages.ApplySettings m) {
+            return new ApplySettings(
+                    new BucketId(m.getBucket()),
+                    new PartitionId(m.getPartition()),
+                    PartitionSettings.fromMessage(m.getSettings()));
+        }
+    }
+
+    /**
+     * Stops serving a partition for good unless it is reopened. BUCKET_NOT_EMPTY while it has versions or delete markers;
+     * uploads in progress are aborted. Idempotent.
+     */
+    record ClosePartition(BucketId bucket, PartitionId partition) implements PartitionCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getClosePartitionBuilder().setBucket(bucket.value()).setPartition(partition.value());
+        }
+
+        public static ClosePartition fromMessage(CommandMessages.ClosePartition m) {
+            return new ClosePartition(new BucketId(m.getBucket()), new PartitionId(m.getPartition()));
+        }
+    }
+
+    /** Undoes {@link ClosePartition}. */
+    record ReopenPartition(BucketId bucket, PartitionId partition) implements PartitionCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getReopenPartitionBuilder().setBucket(bucket.value()).setPartition(partition.value());
+        }
+
+        public static ReopenPartition fromMessage(CommandMessages.ReopenPartition m) {
+            return new ReopenPartition(new BucketId(m.getBucket()), new PartitionId(m.getPartition()));
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package io.coffer.common.metadata.bucket;
+
+import io.coffer.proto.metadata.ValueMessages;
+
+/** Who may end a retention before its time: who is allowed to bypass it, or nobody. */
+public enum RetentionMode {
+    GOVERNANCE,
+    COMPLIANCE;
+
+    public ValueMessages.RetentionMode toMessage() {
+        return switch (this) {
+            case GOVERNANCE -> ValueMessages.RetentionMode.GOVERNANCE;
+            case COMPLIANCE -> ValueMessages.RetentionMode.COMPLIANCE;
+        };
+    }
+
+    public static RetentionMode fromMessage(ValueMessages.RetentionMode m) {
+        return switch (m) {
+            case GOVERNANCE -> RetentionMode.GOVERNANCE;
+            case COMPLIANCE -> RetentionMode.COMPLIANCE;
+            case UNRECOGNIZED -> throw new IllegalArgumentException("unknown retention mode");
+        };
+    }
+}

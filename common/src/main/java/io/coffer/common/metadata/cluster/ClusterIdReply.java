@@ -1,0 +1,55 @@
+package io.coffer.common.metadata.cluster;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.Reply;
+import io.coffer.proto.metadata.ReplyMessages;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The id and the version of the cluster.
+ *
+ * @param version of the cluster
+ * @param nodes which versions the programs of the nodes know that the leader has heard lately; none from one that knows of no versions
+ */
+public record ClusterIdReply(@Nullable ClusterId cluster, int version, Map<NodeId, KnownVersions> nodes)
+        implements Reply {
+    public ClusterIdReply {
+        if (version < KnownVersions.FIRST) {
+            throw new IllegalArgumentException("version " + version);
+        }
+        nodes = Map.copyOf(nodes);
+    }
+
+    @Override
+    public void writeTo(ReplyMessages.Reply.Builder envelope) {
+        ReplyMessages.ClusterIdReply.Builder m =
+                ReplyMessages.ClusterIdReply.newBuilder().setVersion(version);
+        if (cluster != null) {
+            m.setCluster(IdCodec.encode(cluster));
+        }
+        nodes.entrySet().stream()
+                .sorted(Comparator.comparing(node -> node.getKey().value()))
+                .forEach(node -> m.addNodes(ReplyMessages.NodeVersions.newBuilder()
+                        .setNode(IdCodec.encode(node.getKey()))
+                        .setOldest(node.getValue().oldest())
+                        .setNewest(node.getValue().newest())));
+        envelope.setClusterId(m);
+    }
+
+    public static ClusterIdReply fromMessage(ReplyMessages.ClusterIdReply m) {
+        Map<NodeId, KnownVersions> nodes = new HashMap<>();
+        m.getNodesList()
+                .forEach(node ->
+                        nodes.put(IdCodec.node(node.getNode()), new KnownVersions(node.getOldest(), node.getNewest())));
+        return new ClusterIdReply(
+                m.hasCluster() ? IdCodec.cluster(m.getCluster()) : null,
+                Math.max(KnownVersions.FIRST, m.getVersion()),
+                nodes);
+    }
+}

@@ -1,0 +1,20 @@
+package io.coffer.common.metadata.cluster;
+
+import io.coffer.common.id.VolumeId;
+import io.coffer.proto.metadata.CommandMessages;
+
+/** A chunk that a member missed: of an extent born at the time and written under the volume's epoch. */
+public record MissedWrite(VolumeId volume, long epoch, int index, long bornMillis) {
+    public CommandMessages.MissedWrite toMessage() {
+        return CommandMessages.MissedWrite.newBuilder()
+                .setVolume(volume.value())
+                .setEpoch(epoch)
+                .setIndex(index)
+                .setBornMillis(bornMillis)
+                .build();
+    }
+
+    public static MissedWrite fromMessage(CommandMessages.MissedWrite m) {
+        return new MissedWrite(new VolumeId(m.getVolume()), m.getEpoch(), m.getIndex(), m.getBornMillis());
+    }
+}

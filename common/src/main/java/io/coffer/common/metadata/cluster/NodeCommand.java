@@ -1,0 +1,168 @@
+package io.coffer.common.metadata.cluster;
+
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.MetadataGroup;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.codec.Messages;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.SystemGroupCommand;
+import io.coffer.proto.metadata.CommandMessages;
+import java.util.List;
+
+/** Commands that change the nodes, disks and metadata groups on the cluster map. */
+public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<R> {
+    /**
+     * Adds a node, or takes over its new addresses at its start: it is UP then, and as draining as before. INVALID_ARGUMENT when
+     * another node has the name, or when the node had another role.
+     */
+    record RegisterNode(Node node) implements NodeCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getRegisterNodeBuilder().setNode(node.toMessage());
+        }
+
+        public static RegisterNode fromMessage(CommandMessages.RegisterNode m) {
+            return new RegisterNode(Node.fromMessage(m.getNode()));
+        }
+    }
+
+    /** What the leader's heartbeats say of a node. NO_SUCH_NODE. */
+    record SetNodeState(NodeId node, Node.State state) implements NodeCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getSetNodeStateBuilder().setNode(IdCodec.encode(node)).setState(state.toMessage());
+        }
+
+        public static SetNodeState fromMessage(CommandMessages.SetNodeState m) {
+            return new SetNodeState(IdCodec.node(m.getNode()), Node.State.fromMessage(m.getState()));
+        }
+    }
+
+    /** NO_SUCH_NODE. */
+    record SetNodeDraining(NodeId node, boolean draining) implements NodeCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getSetNodeDrainingBuilder().setNode(IdCodec.encode(node)).setDraining(draining);
+        }
+
+        public static SetNodeDraining fromMessage(CommandMessages.SetNodeDraining m) {
+            return new SetNodeDraining(IdCodec.node(m.getNode()), m.getDraining());
+        }
+    }
+
+    /**
+     * Takes a node and its disks off the map, for good: from then on whatever it asks is refused with NODE_REMOVED. NODE_IN_USE while a
+     * volume or a metadata group has a member there.
+     */
+    record RemoveNode(NodeId node) implements NodeCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getRemoveNodeBuilder().setNode(IdCodec.encode(node));
+        }
+
+        public static RemoveNode fromMessage(CommandMessages.RemoveNode m) {
+            return new RemoveNode(IdCodec.node(m.getNode()));
+        }
+    }
+
+    /**
+     * Adds a disk, or updates its path when its node starts. Every volume member on it is behind from then on: since shortly before
+     * the last report, or from the start if {@code sequence} is lower than one that was reported, which makes it an old image.
+     *
+     * @param sequence of its last durable commit
+     */
+    record RegisterDisk(Disk disk, long sequence) implements NodeCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getRegisterDiskBuilder().setDisk(disk.toMessage()).setSequence(sequence);
+        }
+
+        public static RegisterDisk fromMessage(CommandMessages.RegisterDisk m) {
+            return new RegisterDisk(Disk.fromMessage(m.getDisk()), m.getSequence());
+        }
+    }
+
+    /** @param sequence of its last durable commit */
+    record ReportDisk(DiskId disk, Disk.State state, long totalBytes, long freeBytes, long sequence)
+            implements NodeCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getReportDiskBuilder()
+                    .setDisk(IdCodec.encode(disk))
+                    .setState(state.toMessage())
+                    .setTotalBytes(totalBytes)
+                    .setFreeBytes(freeBytes)
+                    .setSequence(sequence);
+        }
+
+        public static ReportDisk fromMessage(CommandMessages.ReportDisk m) {
+            return new ReportDisk(
+                    IdCodec.disk(m.getDisk()),
+                    Disk.State.fromMessage(m.getState()),
+                    m.getTotalBytes(),
+                    m.getFreeBytes(),
+                    m.getSequence());
+        }
+    }
+
+    /** Takes a disk that was lost for good off the map; NODE_IN_USE while a volume has a member there. */
+    record RemoveDisk(DiskId disk) implements NodeCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getRemoveDiskBuilder().setDisk(IdCodec.encode(disk));
+        }
+
+        public static RemoveDisk fromMessage(CommandMessages.RemoveDisk m) {
+            return new RemoveDisk(IdCodec.disk(m.getDisk()));
+        }
+    }
+
+    /**
+     * Adds or replaces a metadata group's intended members. New ones are behind until {@link SetGroupBehind} says otherwise.
+     *
+     * @param expected the members before, without which it is refused; empty for whatever they are
+     */
+    record SetGroup(MetadataGroup group, List<NodeId> expected) implements NodeCommand<Reply.Done> {
+        public SetGroup {
+            expected = List.copyOf(expected);
+        }
+
+        public SetGroup(MetadataGroup group) {
+            this(group, List.of());
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getSetGroupBuilder()
+                    .setGroup(group.toMessage())
+                    .addAllExpected(Messages.map(expected, IdCodec::encode));
+        }
+
+        public static SetGroup fromMessage(CommandMessages.SetGroup m) {
+            return new SetGroup(
+                    MetadataGroup.fromMessage(m.getGroup()), Messages.map(m.getExpectedList(), IdCodec::node));
+        }
+    }
+
+    /** Says which members of a metadata group are behind; nodes that aren't members count for nothing. */
+    record SetGroupBehind(GroupId group, List<NodeId> behind) implements NodeCommand<Reply.Done> {
+        public SetGroupBehind {
+            behind = List.copyOf(behind);
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getSetGroupBehindBuilder()
+                    .setGroup(group.value())
+                    .addAllBehind(Messages.map(behind, IdCodec::encode));
+        }
+
+        public static SetGroupBehind fromMessage(CommandMessages.SetGroupBehind m) {
+            return new SetGroupBehind(new GroupId(m.getGroup()), Messages.map(m.getBehindList(), IdCodec::node));
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.coffer.common.metadata.cluster;
+
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.codec.Messages;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.SystemGroupCommand;
+import io.coffer.proto.metadata.CommandMessages;
+import java.util.List;
+
+/** Commands that change volumes and their members. */
+public sealed interface VolumeCommand<R extends Reply> extends SystemGroupCommand<R> {
+    /** Adds a volume (its id and epoch are given by the group: pass 1 and 1), or is refused. */
+    record CreateVolume(Volume volume) implements VolumeCommand<VolumeReply> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getCreateVolumeBuilder().setVolume(volume.toMessage());
+        }
+
+        public static CreateVolume fromMessage(CommandMessages.CreateVolume m) {
+            return new CreateVolume(Volume.fromMessage(m.getVolume()));
+        }
+    }
+
+    /**
+     * Replaces members or state if the volume still has {@code expectedEpoch}; STALE_EPOCH otherwise. A new member starts empty, with the
+     * one it replaces as its previous place.
+     */
+    record UpdateVolume(Volume volume, long expectedEpoch) implements VolumeCommand<VolumeReply> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getUpdateVolumeBuilder().setVolume(volume.toMessage()).setExpectedEpoch(expectedEpoch);
+        }
+
+        public static UpdateVolume fromMessage(CommandMessages.UpdateVolume m) {
+            return new UpdateVolume(Volume.fromMessage(m.getVolume()), m.getExpectedEpoch());
+        }
+    }
+
+    /**
+     * Notes that members miss chunks, before a write that they missed is acknowledged. A write under another epoch than the volume's
+     * is not noted and must not be acknowledged: who took part in it may not be a member any more.
+     */
+    record MarkBehind(List<MissedWrite> missed) implements VolumeCommand<BehindReply> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getMarkBehindBuilder().addAllMissed(Messages.map(missed, MissedWrite::toMessage));
+        }
+
+        public static MarkBehind fromMessage(CommandMessages.MarkBehind m) {
+            return new MarkBehind(Messages.map(m.getMissedList(), MissedWrite::fromMessage));
+        }
+    }
+
+    /**
+     * Says that a member has compared itself with the others: it is current from now on. STALE_EPOCH when the volume has changed or
+     * a write was missed meanwhile, which asks for another comparison.
+     *
+     * @param marks what {@link ClusterQuery.GetMemberMarks} answered before the comparison began
+     * @param sequence of the disk's last durable commit, after what was copied: an image from before that lacks it, however old the
+     *     extents are
+     */
+    record MemberCaughtUp(VolumeId volume, int index, long epoch, long marks, long sequence)
+            implements VolumeCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getMemberCaughtUpBuilder()
+                    .setVolume(volume.value())
+                    .setIndex(index)
+                    .setEpoch(epoch)
+                    .setMarks(marks)
+                    .setSequence(sequence);
+        }
+
+        public static MemberCaughtUp fromMessage(CommandMessages.MemberCaughtUp m) {
+            return new MemberCaughtUp(
+                    new VolumeId(m.getVolume()), m.getIndex(), m.getEpoch(), m.getMarks(), m.getSequence());
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** The values, commands, queries and replies about nodes, disks, volumes, join tokens and named values of the cluster. */
+@NullMarked
+package io.coffer.common.metadata.cluster;
+
+import org.jspecify.annotations.NullMarked;

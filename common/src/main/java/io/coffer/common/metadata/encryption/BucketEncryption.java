@@ -1,0 +1,47 @@
+package io.coffer.common.metadata.encryption;
+
+import io.coffer.proto.metadata.ValueMessages;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a bucket's owner has set about encryption.
+ *
+ * @param method of objects whose writer names none, never a customer's key; null when nothing is said
+ * @param key a managed key as it was named; empty for the default one
+ * @param bucketKey what objects are told of bucket keys
+ */
+public record BucketEncryption(Encryption.@Nullable Method method, String key, boolean bucketKey, Blocked blocked) {
+    /** Which writers are refused. */
+    public enum Blocked {
+        NOTHING_SAID,
+        NOTHING_BLOCKED,
+        CUSTOMER_KEYS_BLOCKED
+    }
+
+    public ValueMessages.BucketEncryption toMessage() {
+        return ValueMessages.BucketEncryption.newBuilder()
+                .setMethod(Encryption.Method.toMessage(method))
+                .setKey(key)
+                .setBucketKey(bucketKey)
+                .setBlocked(
+                        switch (blocked) {
+                            case NOTHING_SAID -> ValueMessages.BlockedEncryption.NOTHING_SAID;
+                            case NOTHING_BLOCKED -> ValueMessages.BlockedEncryption.NOTHING_BLOCKED;
+                            case CUSTOMER_KEYS_BLOCKED -> ValueMessages.BlockedEncryption.CUSTOMER_KEYS_BLOCKED;
+                        })
+                .build();
+    }
+
+    public static BucketEncryption fromMessage(ValueMessages.BucketEncryption m) {
+        return new BucketEncryption(
+                Encryption.Method.fromMessage(m.getMethod()),
+                m.getKey(),
+                m.getBucketKey(),
+                switch (m.getBlocked()) {
+                    case NOTHING_SAID -> Blocked.NOTHING_SAID;
+                    case NOTHING_BLOCKED -> Blocked.NOTHING_BLOCKED;
+                    case CUSTOMER_KEYS_BLOCKED -> Blocked.CUSTOMER_KEYS_BLOCKED;
+                    case UNRECOGNIZED -> throw new IllegalArgumentException("unknown blocked encryption");
+                });
+    }
+}

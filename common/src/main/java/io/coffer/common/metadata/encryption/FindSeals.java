@@ -1,0 +1,44 @@
+package io.coffer.common.metadata.encryption;
+
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.codec.Messages;
+import io.coffer.common.metadata.BucketGroupQuery;
+import io.coffer.proto.metadata.QueryMessages;
+import java.nio.ByteBuffer;
+import java.util.UUID;
+
+/**
+ * A page of a table's rows that have seals which a version of the key before {@code below} has wrapped.
+ *
+ * @param prefix of rows; empty for the whole table
+ * @param after {@code last} of the page before; empty to begin
+ * @param limit rows to look at, at most {@link #MAX_PAGE}
+ */
+public record FindSeals(UUID key, int below, SealTable table, ByteBuffer prefix, ByteBuffer after, int limit)
+        implements BucketGroupQuery<SealsPage> {
+    public FindSeals {
+        prefix = prefix.asReadOnlyBuffer();
+        after = after.asReadOnlyBuffer();
+    }
+
+    @Override
+    public void writeTo(QueryMessages.Query.Builder envelope) {
+        envelope.setFindSeals(QueryMessages.FindSeals.newBuilder()
+                .setKey(IdCodec.encode(key))
+                .setBelow(below)
+                .setTable(table.toMessage())
+                .setPrefix(Messages.wrap(prefix))
+                .setAfter(Messages.wrap(after))
+                .setLimit(limit));
+    }
+
+    public static FindSeals fromMessage(QueryMessages.FindSeals m) {
+        return new FindSeals(
+                IdCodec.uuid(m.getKey()),
+                m.getBelow(),
+                SealTable.fromMessage(m.getTable()),
+                m.getPrefix().asReadOnlyByteBuffer(),
+                m.getAfter().asReadOnlyByteBuffer(),
+                m.getLimit());
+    }
+}

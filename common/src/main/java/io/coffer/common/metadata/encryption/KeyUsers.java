@@ -1,0 +1,34 @@
+package io.coffer.common.metadata.encryption;
+
+import io.coffer.common.id.AccountId;
+import java.util.Set;
+
+/**
+ * Who may use a key of the key store.
+ *
+ * @param accounts beside the key's own, where accounts are named; else none
+ */
+public record KeyUsers(Scope scope, Set<AccountId> accounts) {
+    /** What was never said of keys that older versions made. */
+    public static final KeyUsers ANYBODY = new KeyUsers(Scope.ANYBODY, Set.of());
+
+    public static final KeyUsers EVERY_ACCOUNT = new KeyUsers(Scope.EVERY_ACCOUNT, Set.of());
+
+    /** The key's own account alone. */
+    public static final KeyUsers OWNER = new KeyUsers(Scope.NAMED, Set.of());
+
+    /** The kinds of users. */
+    public enum Scope {
+        /** Requests that nobody signed, too. */
+        ANYBODY,
+        EVERY_ACCOUNT,
+        NAMED
+    }
+
+    public KeyUsers {
+        accounts = Set.copyOf(accounts);
+        if (scope != Scope.NAMED && !accounts.isEmpty()) {
+            throw new IllegalArgumentException("accounts are named where everybody may use the key");
+        }
+    }
+}

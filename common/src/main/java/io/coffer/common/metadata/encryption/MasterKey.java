@@ -1,0 +1,144 @@
+package io.coffer.common.metadata.encryption;
+
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.codec.Messages;
+import io.coffer.common.id.AccountId;
+import io.coffer.proto.metadata.KeyMessages;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A key of the key store: it wraps the keys of data. Rotating it adds a version; earlier ones go on to open what they have wrapped.
+ *
+ * @param account whose it is
+ * @param alias with {@code alias/} before it; empty for none
+ * @param versions by ascending number, at least one; the last one wraps
+ * @param neededFrom no data is wrapped with earlier versions; 1 where nobody has looked
+ * @param users who may use it
+ */
+public record MasterKey(
+        UUID id,
+        AccountId account,
+        String region,
+        String description,
+        String alias,
+        boolean enabled,
+        long createdMillis,
+        List<Version> versions,
+        int neededFrom,
+        KeyUsers users) {
+    public MasterKey {
+        versions = List.copyOf(versions);
+        if (versions.isEmpty()) {
+            throw new IllegalArgumentException("a key without a version");
+        }
+    }
+
+    /**
+     * The key's bytes, wrapped with a root key.
+     *
+     * @param number from 1
+     * @param root which root key has wrapped them
+     */
+    public record Version(int number, long createdMillis, String root, ByteBuffer wrapped) {
+        public Version {
+            wrapped = wrapped.asReadOnlyBuffer();
+        }
+    }
+
+    public Version newest() {
+        return versions.getLast();
+    }
+
+    /** Its name at Amazon: what its users are told of it. */
+    public String arn() {
+        return arnPrefix() + "key/" + id;
+    }
+
+    /** What its ARN, and that of its alias, begins with. */
+    public String arnPrefix() {
+        return "arn:aws:kms:" + region + ":" + account.value() + ":";
+    }
+
+    public MasterKey withEnabled(boolean now) {
+        return new MasterKey(id, account, region, description, alias, now, createdMillis, versions, neededFrom, users);
+    }
+
+    public MasterKey withVersions(List<Version> now) {
+        return new MasterKey(id, account, region, description, alias, enabled, createdMillis, now, neededFrom, users);
+    }
+
+    /** Never lower than it was: nothing brings data of earlier versions back. */
+    public MasterKey withNeededFrom(int version) {
+        return new MasterKey(
+                id,
+                account,
+                region,
+                description,
+                alias,
+                enabled,
+                createdMillis,
+                versions,
+                Math.max(neededFrom, version),
+                users);
+    }
+
+    public MasterKey withUsers(KeyUsers now) {
+        return new MasterKey(
+                id, account, region, description, alias, enabled, createdMillis, versions, neededFrom, now);
+    }
+
+    /** Whether an account may use it; null for whoever hasn't signed. */
+    public boolean serves(@Nullable AccountId who) {
+        return switch (users.scope()) {
+            case ANYBODY -> true;
+            case EVERY_ACCOUNT -> who != null;
+            case NAMED ->
+                who != null && (who.equals(account) || users.accounts().contains(who));
+        };
+    }
+
+    public static MasterKey fromMessage(KeyMessages.MasterKey m) {
+        return new MasterKey(
+                new UUID(m.getId().getHigh(), m.getId().getLow()),
+                IdCodec.account(m.getAccount()),
+                m.getRegion(),
+                m.getDescription(),
+                m.getAlias(),
+                !m.getDisabled(),
+                m.getCreatedMillis(),
+                m.getVersionsList().stream()
+                        .map(version -> new Version(
+                                version.getNumber(),
+                                version.getCreatedMillis(),
+                                version.getRoot(),
+                                ByteBuffer.wrap(version.getWrapped().toByteArray())))
+                        .toList(),
+                Math.max(1, m.getNeededFrom()),
+                KeyUsers.ANYBODY);
+    }
+
+    public KeyMessages.MasterKey toMessage() {
+        KeyMessages.MasterKey.Builder m = KeyMessages.MasterKey.newBuilder()
+                .setId(IdCodec.encode(id))
+                .setAccount(IdCodec.encode(account))
+                .setRegion(region)
+                .setDescription(description)
+                .setAlias(alias)
+                .setDisabled(!enabled)
+                .setCreatedMillis(createdMillis);
+        if (neededFrom > 1) {
+            m.setNeededFrom(neededFrom);
+        }
+        for (Version version : versions) {
+            m.addVersionsBuilder()
+                    .setNumber(version.number())
+                    .setCreatedMillis(version.createdMillis())
+                    .setRoot(version.root())
+                    .setWrapped(Messages.wrap(version.wrapped()));
+        }
+        return m.build();
+    }
+}

@@ -1,0 +1,47 @@
+package io.coffer.common.metadata.encryption;
+
+import io.coffer.common.codec.Messages;
+import io.coffer.common.metadata.Reply;
+import io.coffer.proto.metadata.ReplyMessages;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * A page of rows that have outdated seals.
+ *
+ * @param contents of the rows looked at, those whose encryption has a context
+ * @param scanned rows looked at
+ * @param last where to go on after; empty when that was all
+ * @param moved as in {@link SealsReply}
+ * @param estimate about how many rows the tables have that hold seals
+ */
+public record SealsPage(
+        List<SealedRow> rows, List<SealedContent> contents, int scanned, ByteBuffer last, long moved, long estimate)
+        implements Reply {
+    public SealsPage {
+        rows = List.copyOf(rows);
+        contents = List.copyOf(contents);
+        last = last.asReadOnlyBuffer();
+    }
+
+    @Override
+    public void writeTo(ReplyMessages.Reply.Builder envelope) {
+        envelope.setSealsPage(ReplyMessages.SealsPage.newBuilder()
+                .addAllRows(Messages.map(rows, SealedRow::toMessage))
+                .addAllContents(Messages.map(contents, SealedContent::toMessage))
+                .setScanned(scanned)
+                .setLast(Messages.wrap(last))
+                .setMoved(moved)
+                .setEstimate(estimate));
+    }
+
+    public static SealsPage fromMessage(ReplyMessages.SealsPage m) {
+        return new SealsPage(
+                Messages.map(m.getRowsList(), SealedRow::fromMessage),
+                Messages.map(m.getContentsList(), SealedContent::fromMessage),
+                m.getScanned(),
+                m.getLast().asReadOnlyByteBuffer(),
+                m.getMoved(),
+                m.getEstimate());
+    }
+}

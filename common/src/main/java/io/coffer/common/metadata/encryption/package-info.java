@@ -1,0 +1,5 @@
+/** The values, commands, queries and replies about encryption: seals, master keys and wrapping data keys anew. */
+@NullMarked
+package io.coffer.common.metadata.encryption;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,48 @@
+package io.coffer.common.metadata.object;
+
+import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.Reply;
+import io.coffer.proto.metadata.ReplyMessages;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A version that was made by completing an upload, by appending or by composing.
+ *
+ * @param checksum of the whole; null when the upload has none
+ */
+public record CompleteReply(
+        VersionId version,
+        boolean nullVersion,
+        String etag,
+        long size,
+        long modifiedMillis,
+        @Nullable StoredChecksum checksum)
+        implements Reply {
+    @Override
+    public void writeTo(ReplyMessages.Reply.Builder envelope) {
+        envelope.setComplete(toMessage());
+    }
+
+    public ReplyMessages.CompleteReply toMessage() {
+        ReplyMessages.CompleteReply.Builder m = ReplyMessages.CompleteReply.newBuilder()
+                .setVersion(version.sequence())
+                .setNullVersion(nullVersion)
+                .setEtag(etag)
+                .setSize(size)
+                .setModifiedMillis(modifiedMillis);
+        if (checksum != null) {
+            m.setChecksum(checksum.toMessage());
+        }
+        return m.build();
+    }
+
+    public static CompleteReply fromMessage(ReplyMessages.CompleteReply r) {
+        return new CompleteReply(
+                new VersionId(r.getVersion()),
+                r.getNullVersion(),
+                r.getEtag(),
+                r.getSize(),
+                r.getModifiedMillis(),
+                r.hasChecksum() ? StoredChecksum.fromMessage(r.getChecksum()) : null);
+    }
+}

@@ -1,0 +1,88 @@
+package io.coffer.common.metadata.object;
+
+import io.coffer.common.id.VersionId;
+import io.coffer.proto.metadata.CommandMessages;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What to delete.
+ *
+ * @param condition only {@code ifMatch} counts
+ * @param ifMatchSize -1 for no condition on the size
+ * @param ifMatchModifiedSeconds since 1970; -1 for no condition
+ * @param bypassGovernance whether the caller may get round retentions of that mode, and asks to
+ * @param ifLatest which must be the key's newest version; null for no condition
+ * @param unlessLatest which must not be it; null for no condition
+ */
+public record DeleteTarget(
+        String key,
+        @Nullable VersionSelector version,
+        WriteCondition condition,
+        long ifMatchSize,
+        long ifMatchModifiedSeconds,
+        boolean bypassGovernance,
+        @Nullable VersionId ifLatest,
+        @Nullable VersionId unlessLatest) {
+    /** Whatever the newest version is. */
+    public DeleteTarget(
+            String key,
+            @Nullable VersionSelector version,
+            WriteCondition condition,
+            long ifMatchSize,
+            long ifMatchModifiedSeconds,
+            boolean bypassGovernance) {
+        this(key, version, condition, ifMatchSize, ifMatchModifiedSeconds, bypassGovernance, null, null);
+    }
+
+    /** The newest version, as a delete that names none, if it is still this one. */
+    public static DeleteTarget newest(String key, VersionId version) {
+        return new DeleteTarget(key, null, WriteCondition.NONE, -1, -1, false, version, null);
+    }
+
+    /** A version, if it is still the newest. */
+    public static DeleteTarget onlyNewest(String key, VersionId version) {
+        return new DeleteTarget(
+                key, new VersionSelector.Exact(version), WriteCondition.NONE, -1, -1, false, version, null);
+    }
+
+    /** A version, if it is still not the newest. */
+    public static DeleteTarget notNewest(String key, VersionId version) {
+        return new DeleteTarget(
+                key, new VersionSelector.Exact(version), WriteCondition.NONE, -1, -1, false, null, version);
+    }
+
+    public CommandMessages.DeleteTarget toMessage() {
+        CommandMessages.DeleteTarget.Builder m = CommandMessages.DeleteTarget.newBuilder()
+                .setKey(key)
+                .setBypassGovernance(bypassGovernance)
+                .setCondition(condition.toMessage());
+        if (version != null) {
+            m.setVersion(version.toMessage());
+        }
+        if (ifMatchSize != -1) {
+            m.setIfMatchSize(ifMatchSize);
+        }
+        if (ifMatchModifiedSeconds != -1) {
+            m.setIfMatchModifiedSeconds(ifMatchModifiedSeconds);
+        }
+        if (ifLatest != null) {
+            m.setIfLatest(ifLatest.sequence());
+        }
+        if (unlessLatest != null) {
+            m.setUnlessLatest(unlessLatest.sequence());
+        }
+        return m.build();
+    }
+
+    public static DeleteTarget fromMessage(CommandMessages.DeleteTarget m) {
+        return new DeleteTarget(
+                m.getKey(),
+                m.hasVersion() ? VersionSelector.fromMessage(m.getVersion()) : null,
+                WriteCondition.fromMessage(m.getCondition()),
+                m.hasIfMatchSize() ? m.getIfMatchSize() : -1,
+                m.hasIfMatchModifiedSeconds() ? m.getIfMatchModifiedSeconds() : -1,
+                m.getBypassGovernance(),
+                m.getIfLatest() == 0 ? null : new VersionId(m.getIfLatest()),
+                m.getUnlessLatest() == 0 ? null : new VersionId(m.getUnlessLatest()));
+    }
+}

@@ -1,0 +1,123 @@
+package io.coffer.common.metadata.object;
+
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.proto.metadata.ValueMessages;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a client says about an object beside its bytes.
+ *
+ * @param headers the stored content headers by lower-case name: {@code content-type}, {@code cache-control},
+ *     {@code content-disposition}, {@code content-encoding}, {@code content-language}, {@code expires},
+ *     {@code x-amz-website-redirect-location}, {@code x-amz-storage-class}
+ * @param userMetadata by lower-case name without the {@code x-amz-meta-} prefix
+ * @param tags by key
+ * @param lock what the client asks for; of a stored version, what it has
+ * @param acl null where only the owner has anything, which is everything
+ * @param encryption null for none
+ */
+public record ObjectAttributes(
+        Map<String, String> headers,
+        Map<String, String> userMetadata,
+        Map<String, String> tags,
+        VersionLock lock,
+        @Nullable AccessControlList acl,
+        @Nullable Encryption encryption) {
+    public static final ObjectAttributes EMPTY = new ObjectAttributes(Map.of(), Map.of());
+
+    public ObjectAttributes {
+        headers = Map.copyOf(headers);
+        userMetadata = Map.copyOf(userMetadata);
+        tags = Map.copyOf(tags);
+    }
+
+    /** Of a version without tags, lock and access control list. */
+    public ObjectAttributes(Map<String, String> headers, Map<String, String> userMetadata) {
+        this(headers, userMetadata, Map.of(), VersionLock.NONE, null, null);
+    }
+
+    /** Of a version that isn't encrypted. */
+    public ObjectAttributes(
+            Map<String, String> headers,
+            Map<String, String> userMetadata,
+            Map<String, String> tags,
+            VersionLock lock,
+            @Nullable AccessControlList acl) {
+        this(headers, userMetadata, tags, lock, acl, null);
+    }
+
+    public ObjectAttributes withHeaders(Map<String, String> now) {
+        return new ObjectAttributes(now, userMetadata, tags, lock, acl, encryption);
+    }
+
+    public ObjectAttributes withTags(Map<String, String> now) {
+        return new ObjectAttributes(headers, userMetadata, now, lock, acl, encryption);
+    }
+
+    public ObjectAttributes withLock(VersionLock now) {
+        return new ObjectAttributes(headers, userMetadata, tags, now, acl, encryption);
+    }
+
+    public ObjectAttributes withAcl(@Nullable AccessControlList now) {
+        return new ObjectAttributes(headers, userMetadata, tags, lock, now, encryption);
+    }
+
+    public ObjectAttributes withEncryption(@Nullable Encryption now) {
+        return new ObjectAttributes(headers, userMetadata, tags, lock, acl, now);
+    }
+
+    public ValueMessages.Attributes toMessage() {
+        ValueMessages.Attributes.Builder m = ValueMessages.Attributes.newBuilder();
+        new TreeMap<>(headers).forEach((name, value) -> m.addHeaders(attribute(name, value)));
+        new TreeMap<>(userMetadata).forEach((name, value) -> m.addUserMetadata(attribute(name, value)));
+        m.addAllTags(toMessages(tags));
+        if (!lock.equals(VersionLock.NONE)) {
+            m.setLock(lock.toMessage());
+        }
+        if (acl != null) {
+            m.setAcl(acl.toMessage());
+        }
+        if (encryption != null) {
+            m.setEncryption(encryption.toMessage());
+        }
+        return m.build();
+    }
+
+    /** Ascending by name. */
+    static List<ValueMessages.Attribute> toMessages(Map<String, String> attributes) {
+        List<ValueMessages.Attribute> list = new ArrayList<>(attributes.size());
+        new TreeMap<>(attributes).forEach((name, value) -> list.add(attribute(name, value)));
+        return list;
+    }
+
+    private static ValueMessages.Attribute attribute(String name, String value) {
+        return ValueMessages.Attribute.newBuilder()
+                .setName(name)
+                .setValue(value)
+                .build();
+    }
+
+    public static ObjectAttributes fromMessage(ValueMessages.Attributes m) {
+        return m.equals(ValueMessages.Attributes.getDefaultInstance())
+                ? ObjectAttributes.EMPTY
+                : new ObjectAttributes(
+                        fromMessages(m.getHeadersList()),
+                        fromMessages(m.getUserMetadataList()),
+                        fromMessages(m.getTagsList()),
+                        m.hasLock() ? VersionLock.fromMessage(m.getLock()) : VersionLock.NONE,
+                        m.hasAcl() ? AccessControlList.fromMessage(m.getAcl()) : null,
+                        m.hasEncryption() ? Encryption.fromMessage(m.getEncryption()) : null);
+    }
+
+    static Map<String, String> fromMessages(List<ValueMessages.Attribute> list) {
+        Map<String, String> map = LinkedHashMap.newLinkedHashMap(list.size());
+        list.forEach(attribute -> map.put(attribute.getName(), attribute.getValue()));
+        return map;
+    }
+}

@@ -1,0 +1,368 @@
+package io.coffer.common.metadata.object;
+
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.codec.Messages;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.PartitionId;
+import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.BucketGroupCommand;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.RetentionMode;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.proto.metadata.CommandMessages;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Commands that change objects and their versions. */
+public sealed interface ObjectCommand<R extends Reply> extends BucketGroupCommand<R> {
+    /**
+     * Commits a version, the current one of its key from now on. Unversioned and suspended buckets replace the null version.
+     *
+     * @param etag without quotes
+     * @param versioning of the bucket as the gateway read it; a partition that knows goes by its own settings
+     */
+    record PutObject(
+            PartitionRef partition,
+            String key,
+            AccountId owner,
+            String etag,
+            long size,
+            @Nullable StoredChecksum checksum,
+            ObjectAttributes attributes,
+            Payload payload,
+            WriteCondition condition,
+            Versioning versioning)
+            implements ObjectCommand<PutReply> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            CommandMessages.PutObject.Builder m = CommandMessages.PutObject.newBuilder()
+                    .setPartition(partition.toMessage())
+                    .setKey(key)
+                    .setOwner(IdCodec.encode(owner))
+                    .setEtag(etag)
+                    .setSize(size)
+                    .setAttributes(attributes.toMessage())
+                    .setPayload(payload.toMessage())
+                    .setCondition(condition.toMessage())
+                    .setVersioning(versioning.toMessage());
+            if (checksum != null) {
+                m.setChecksum(checksum.toMessage());
+            }
+            envelope.setPutObject(m);
+        }
+
+        public static PutObject fromMessage(CommandMessages.PutObject c) {
+            return new PutObject(
+                    PartitionRef.fromMessage(c.getPartition()),
+                    c.getKey(),
+                    IdCodec.account(c.getOwner()),
+                    c.getEtag(),
+                    c.getSize(),
+                    c.hasChecksum() ? StoredChecksum.fromMessage(c.getChecksum()) : null,
+                    ObjectAttributes.fromMessage(c.getAttributes()),
+                    Payload.fromMessage(c.getPayload()),
+                    WriteCondition.fromMessage(c.getCondition()),
+                    Versioning.fromMessage(c.getVersioning()));
+        }
+    }
+
+    /**
+     * Puts bytes behind the current version's: a new version consists of both, the bytes that were there shared and not copied. Makes an
+     * object where there is none. NO_SUCH_KEY, PRECONDITION_FAILED, WRONG_OFFSET (detail: the size), INVALID_APPEND, TOO_MANY_PARTS,
+     * ENTITY_TOO_LARGE.
+     *
+     * @param etag of the new bytes, without quotes
+     * @param size of the new bytes, at least 1
+     * @param checksums of the new bytes, the one for a new object first
+     * @param strict whether the first checksum must be of the object's algorithm, if that has one
+     * @param attributes of a new object; one that is there keeps its own, gets the lock, and refuses user metadata
+     * @param offset what the current version's size must be; -1 for whatever it is
+     */
+    record AppendObject(
+            PartitionRef partition,
+            String key,
+            AccountId owner,
+            String etag,
+            long size,
+            List<StoredChecksum> checksums,
+            boolean strict,
+            ObjectAttributes attributes,
+            Payload payload,
+            WriteCondition condition,
+            Versioning versioning,
+            long offset)
+            implements ObjectCommand<CompleteReply> {
+        public AppendObject {
+            checksums = List.copyOf(checksums);
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            CommandMessages.AppendObject.Builder m = CommandMessages.AppendObject.newBuilder()
+                    .setPartition(partition.toMessage())
+                    .setKey(key)
+                    .setOwner(IdCodec.encode(owner))
+                    .setEtag(etag)
+                    .setSize(size)
+                    .addAllChecksums(Messages.map(checksums, StoredChecksum::toMessage))
+                    .setStrict(strict)
+                    .setAttributes(attributes.toMessage())
+                    .setPayload(payload.toMessage())
+                    .setCondition(condition.toMessage())
+                    .setVersioning(versioning.toMessage());
+            if (offset >= 0) {
+                m.setOffset(offset);
+            }
+            envelope.setAppendObject(m);
+        }
+
+        public static AppendObject fromMessage(CommandMessages.AppendObject m) {
+            return new AppendObject(
+                    PartitionRef.fromMessage(m.getPartition()),
+                    m.getKey(),
+                    IdCodec.account(m.getOwner()),
+                    m.getEtag(),
+                    m.getSize(),
+                    Messages.map(m.getChecksumsList(), StoredChecksum::fromMessage),
+                    m.getStrict(),
+                    ObjectAttributes.fromMessage(m.getAttributes()),
+                    Payload.fromMessage(m.getPayload()),
+                    WriteCondition.fromMessage(m.getCondition()),
+                    Versioning.fromMessage(m.getVersioning()),
+                    m.hasOffset() ? m.getOffset() : -1);
+        }
+    }
+
+    /**
+     * Makes a version of the bytes of others of the partition, one behind the other; nothing is copied. NO_SUCH_KEY and NO_SUCH_VERSION
+     * (detail: the key), SOURCE_CONDITION_FAILED (detail: the key), PRECONDITION_FAILED, TOO_MANY_PARTS, ENTITY_TOO_LARGE.
+     *
+     * @param sources at least 1, at most 1,000; the object that is replaced may be one
+     */
+    record ComposeObject(
+            PartitionRef partition,
+            String key,
+            AccountId owner,
+            List<ComposeSource> sources,
+            ObjectAttributes attributes,
+            WriteCondition condition,
+            Versioning versioning)
+            implements ObjectCommand<CompleteReply> {
+        public ComposeObject {
+            sources = List.copyOf(sources);
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.setComposeObject(CommandMessages.ComposeObject.newBuilder()
+                    .setPartition(partition.toMessage())
+                    .setKey(key)
+                    .setOwner(IdCodec.encode(owner))
+                    .addAllSources(Messages.map(sources, ComposeSource::toMessage))
+                    .setAttributes(attributes.toMessage())
+                    .setCondition(condition.toMessage())
+                    .setVersioning(versioning.toMessage()));
+        }
+
+        public static ComposeObject fromMessage(CommandMessages.ComposeObject m) {
+            return new ComposeObject(
+                    PartitionRef.fromMessage(m.getPartition()),
+                    m.getKey(),
+                    IdCodec.account(m.getOwner()),
+                    Messages.map(m.getSourcesList(), ComposeSource::fromMessage),
+                    ObjectAttributes.fromMessage(m.getAttributes()),
+                    WriteCondition.fromMessage(m.getCondition()),
+                    Versioning.fromMessage(m.getVersioning()));
+        }
+    }
+
+    /**
+     * Makes the current object of a key that of another key of the partition, and deletes it where it was, as {@link DeleteObject} does.
+     * NO_SUCH_KEY, SOURCE_CHANGED, SOURCE_CONDITION_FAILED, PRECONDITION_FAILED, TOKEN_REUSED.
+     *
+     * @param sourceVersion that must be the current one; null for any
+     * @param owner of the delete marker that is left, if one is
+     * @param token null when the client gave none; who repeats a request that was done with the same is answered the same for an hour
+     */
+    record RenameObject(
+            PartitionRef partition,
+            String source,
+            @Nullable VersionId sourceVersion,
+            ObjectCondition sourceCondition,
+            String key,
+            ObjectCondition condition,
+            Versioning versioning,
+            AccountId owner,
+            @Nullable ClientToken token)
+            implements ObjectCommand<PutReply> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            CommandMessages.RenameObject.Builder m = CommandMessages.RenameObject.newBuilder()
+                    .setPartition(partition.toMessage())
+                    .setSource(source)
+                    .setSourceVersion(sourceVersion == null ? 0 : sourceVersion.sequence())
+                    .setSourceCondition(sourceCondition.toMessage())
+                    .setKey(key)
+                    .setCondition(condition.toMessage())
+                    .setVersioning(versioning.toMessage())
+                    .setOwner(IdCodec.encode(owner));
+            if (token != null) {
+                m.getTokenBuilder()
+                        .setFingerprint(Messages.wrap(token.fingerprint()))
+                        .getIdBuilder()
+                        .setHigh(token.high())
+                        .setLow(token.low());
+            }
+            envelope.setRenameObject(m);
+        }
+
+        public static RenameObject fromMessage(CommandMessages.RenameObject m) {
+            CommandMessages.ClientToken token = m.getToken();
+            return new RenameObject(
+                    PartitionRef.fromMessage(m.getPartition()),
+                    m.getSource(),
+                    m.getSourceVersion() == 0 ? null : new VersionId(m.getSourceVersion()),
+                    ObjectCondition.fromMessage(m.getSourceCondition()),
+                    m.getKey(),
+                    ObjectCondition.fromMessage(m.getCondition()),
+                    Versioning.fromMessage(m.getVersioning()),
+                    IdCodec.account(m.getOwner()),
+                    m.hasToken()
+                            ? new ClientToken(
+                                    token.getId().getHigh(),
+                                    token.getId().getLow(),
+                                    token.getFingerprint().asReadOnlyByteBuffer())
+                            : null);
+        }
+    }
+
+    /**
+     * Deletes one key or version. Without a version: removes the object of an unversioned bucket, or puts a delete marker.
+     * Deleting what isn't there succeeds, unless a condition asks for it.
+     */
+    record DeleteObject(PartitionRef partition, DeleteTarget target, Versioning versioning, AccountId owner)
+            implements ObjectCommand<DeleteReply> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getDeleteObjectBuilder()
+                    .setPartition(partition.toMessage())
+                    .setTarget(target.toMessage())
+                    .setVersioning(versioning.toMessage())
+                    .setOwner(IdCodec.encode(owner));
+        }
+
+        public static DeleteObject fromMessage(CommandMessages.DeleteObject m) {
+            return new DeleteObject(
+                    PartitionRef.fromMessage(m.getPartition()),
+                    DeleteTarget.fromMessage(m.getTarget()),
+                    Versioning.fromMessage(m.getVersioning()),
+                    IdCodec.account(m.getOwner()));
+        }
+    }
+
+    /** Many deletes, each with an outcome of its own. At most 1,000. */
+    record DeleteObjects(PartitionRef partition, List<DeleteTarget> targets, Versioning versioning, AccountId owner)
+            implements ObjectCommand<DeletesReply> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getDeleteObjectsBuilder()
+                    .setPartition(partition.toMessage())
+                    .addAllTargets(Messages.map(targets, DeleteTarget::toMessage))
+                    .setVersioning(versioning.toMessage())
+                    .setOwner(IdCodec.encode(owner));
+        }
+
+        public static DeleteObjects fromMessage(CommandMessages.DeleteObjects m) {
+            return new DeleteObjects(
+                    PartitionRef.fromMessage(m.getPartition()),
+                    Messages.map(m.getTargetsList(), DeleteTarget::fromMessage),
+                    Versioning.fromMessage(m.getVersioning()),
+                    IdCodec.account(m.getOwner()));
+        }
+    }
+
+    /**
+     * Changes what is kept beside a version's bytes. NO_SUCH_KEY, NO_SUCH_VERSION, also for a delete marker; INVALID_BUCKET_STATE for a lock
+     * in a bucket that has none, OBJECT_LOCKED when the lock there is forbids it, INVALID_ARGUMENT for a retention that is over.
+     */
+    record ChangeVersion(PartitionRef partition, String key, VersionSelector version, VersionChange change)
+            implements ObjectCommand<PutReply> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            CommandMessages.ChangeVersion.Builder m = CommandMessages.ChangeVersion.newBuilder()
+                    .setPartition(partition.toMessage())
+                    .setKey(key)
+                    .setVersion(version.toMessage());
+            switch (change) {
+                case VersionChange.Tags tags -> m.getTagsBuilder().addAllTags(ObjectAttributes.toMessages(tags.tags()));
+                case VersionChange.Retention(RetentionMode mode, long until, boolean bypassing) -> {
+                    CommandMessages.RetentionChange.Builder retention =
+                            m.getRetentionBuilder().setUntilMillis(until).setBypassGovernance(bypassing);
+                    if (mode != null) {
+                        retention.setMode(mode.toMessage());
+                    }
+                }
+                case VersionChange.LegalHold(boolean hold) -> m.setLegalHold(hold);
+                case VersionChange.Grants(AccessControlList acl) -> m.setAcl(acl.toMessage());
+            }
+            envelope.setChangeVersion(m);
+        }
+
+        public static ChangeVersion fromMessage(CommandMessages.ChangeVersion m) {
+            VersionChange change = switch (m.getChangeCase()) {
+                case TAGS ->
+                    new VersionChange.Tags(
+                            ObjectAttributes.fromMessages(m.getTags().getTagsList()));
+                case RETENTION -> {
+                    CommandMessages.RetentionChange retention = m.getRetention();
+                    yield new VersionChange.Retention(
+                            retention.hasMode() ? RetentionMode.fromMessage(retention.getMode()) : null,
+                            retention.getUntilMillis(),
+                            retention.getBypassGovernance());
+                }
+                case LEGAL_HOLD -> new VersionChange.LegalHold(m.getLegalHold());
+                case ACL -> new VersionChange.Grants(AccessControlList.fromMessage(m.getAcl()));
+                case CHANGE_NOT_SET -> throw new IllegalArgumentException("unknown change of a version");
+            };
+            return new ChangeVersion(
+                    PartitionRef.fromMessage(m.getPartition()),
+                    m.getKey(),
+                    VersionSelector.fromMessage(m.getVersion()),
+                    change);
+        }
+    }
+
+    /**
+     * Closes a partition, whatever is in it, and deletes versions and delete markers that nothing locks. Repeating it goes on.
+     *
+     * @param after {@code last} of the reply before; empty to begin
+     * @param maxVersions to look at
+     */
+    record PurgePartition(BucketId bucket, PartitionId partition, ByteBuffer after, int maxVersions)
+            implements ObjectCommand<PurgedReply> {
+        public PurgePartition {
+            after = after.asReadOnlyBuffer();
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.setPurgePartition(CommandMessages.PurgePartition.newBuilder()
+                    .setBucket(bucket.value())
+                    .setPartition(partition.value())
+                    .setAfter(Messages.wrap(after))
+                    .setMaxVersions(maxVersions));
+        }
+
+        public static PurgePartition fromMessage(CommandMessages.PurgePartition m) {
+            return new PurgePartition(
+                    new BucketId(m.getBucket()),
+                    new PartitionId(m.getPartition()),
+                    m.getAfter().asReadOnlyByteBuffer(),
+                    m.getMaxVersions());
+        }
+    }
+}

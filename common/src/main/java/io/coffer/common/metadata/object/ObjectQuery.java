@@ -1,0 +1,170 @@
+package io.coffer.common.metadata.object;
+
+import io.coffer.common.codec.Messages;
+import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.BucketGroupQuery;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.proto.metadata.QueryMessages;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Queries about objects and their versions. */
+public sealed interface ObjectQuery<R extends Reply> extends BucketGroupQuery<R> {
+    /** The longest window of runs that one answer covers, in bytes. */
+    long MAX_WINDOW = 1L << 30;
+
+    /**
+     * A version, and the runs of its bytes in a window.
+     *
+     * <p>NO_SUCH_KEY, NO_SUCH_VERSION. A delete marker is answered, with no runs.
+     */
+    record GetObject(PartitionRef partition, String key, VersionSelector version, Window window)
+            implements ObjectQuery<ObjectReply> {
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getGetObjectBuilder()
+                    .setPartition(partition.toMessage())
+                    .setKey(key)
+                    .setVersion(version.toMessage())
+                    .setWindow(window.toMessage());
+        }
+
+        public static GetObject fromMessage(QueryMessages.GetObject m) {
+            return new GetObject(
+                    PartitionRef.fromMessage(m.getPartition()),
+                    m.getKey(),
+                    VersionSelector.fromMessage(m.getVersion()),
+                    Window.fromMessage(m.getWindow()));
+        }
+    }
+
+    /**
+     * Further runs of a version that {@link GetObject} answered. It works for a while after the version was deleted, so that a
+     * download in progress finishes. NO_SUCH_KEY once it is gone.
+     */
+    record ReadRuns(PartitionRef partition, String key, VersionId version, long offset, long length)
+            implements ObjectQuery<RunsReply> {
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getReadRunsBuilder()
+                    .setPartition(partition.toMessage())
+                    .setKey(key)
+                    .setVersion(version.sequence())
+                    .setOffset(offset)
+                    .setLength(length);
+        }
+
+        public static ReadRuns fromMessage(QueryMessages.ReadRuns m) {
+            return new ReadRuns(
+                    PartitionRef.fromMessage(m.getPartition()),
+                    m.getKey(),
+                    new VersionId(m.getVersion()),
+                    m.getOffset(),
+                    m.getLength());
+        }
+    }
+
+    /**
+     * A page of current objects in key order, delimiter rolled up.
+     *
+     * @param delimiter empty for none
+     * @param after exclusive start: a key, or a common prefix, all of whose keys are skipped; empty for the beginning
+     * @param limit at most {@link #MAX_PAGE}; objects and prefixes together
+     * @param resume what the answer before said, if it wasn't through; {@link #BEGIN} to begin; null if only whole pages are wanted,
+     *     however many deleted rows they take
+     */
+    record ListObjects(
+            PartitionRef partition,
+            String prefix,
+            String delimiter,
+            String after,
+            int limit,
+            @Nullable ByteBuffer resume)
+            implements ObjectQuery<ObjectsPage> {
+        public ListObjects(PartitionRef partition, String prefix, String delimiter, String after, int limit) {
+            this(partition, prefix, delimiter, after, limit, null);
+        }
+
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            QueryMessages.ListObjects.Builder m = envelope.getListObjectsBuilder()
+                    .setPartition(partition.toMessage())
+                    .setPrefix(prefix)
+                    .setDelimiter(delimiter)
+                    .setAfter(after)
+                    .setLimit(limit);
+            if (resume != null) {
+                m.setResume(Messages.wrap(resume));
+            }
+        }
+
+        public static ListObjects fromMessage(QueryMessages.ListObjects m) {
+            return new ListObjects(
+                    PartitionRef.fromMessage(m.getPartition()),
+                    m.getPrefix(),
+                    m.getDelimiter(),
+                    m.getAfter(),
+                    m.getLimit(),
+                    m.hasResume() ? m.getResume().asReadOnlyByteBuffer() : null);
+        }
+    }
+
+    /**
+     * A page of versions and delete markers: by key, then newest first.
+     *
+     * @param afterVersion with {@code after}: continue behind this version of that key; null to continue behind the key
+     * @param attributes whether all of them are wanted, not the storage class alone
+     * @param resume as in {@link ListObjects}
+     */
+    record ListVersions(
+            PartitionRef partition,
+            String prefix,
+            String delimiter,
+            String after,
+            @Nullable VersionSelector afterVersion,
+            int limit,
+            boolean attributes,
+            @Nullable ByteBuffer resume)
+            implements ObjectQuery<VersionsPage> {
+        /** Whole pages of what S3 lists. */
+        public ListVersions(
+                PartitionRef partition,
+                String prefix,
+                String delimiter,
+                String after,
+                @Nullable VersionSelector afterVersion,
+                int limit) {
+            this(partition, prefix, delimiter, after, afterVersion, limit, false, null);
+        }
+
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            QueryMessages.ListVersions.Builder m = envelope.getListVersionsBuilder()
+                    .setAttributes(attributes)
+                    .setPartition(partition.toMessage())
+                    .setPrefix(prefix)
+                    .setDelimiter(delimiter)
+                    .setAfter(after)
+                    .setLimit(limit);
+            if (afterVersion != null) {
+                m.setAfterVersion(afterVersion.toMessage());
+            }
+            if (resume != null) {
+                m.setResume(Messages.wrap(resume));
+            }
+        }
+
+        public static ListVersions fromMessage(QueryMessages.ListVersions m) {
+            return new ListVersions(
+                    PartitionRef.fromMessage(m.getPartition()),
+                    m.getPrefix(),
+                    m.getDelimiter(),
+                    m.getAfter(),
+                    m.hasAfterVersion() ? VersionSelector.fromMessage(m.getAfterVersion()) : null,
+                    m.getLimit(),
+                    m.getAttributes(),
+                    m.hasResume() ? m.getResume().asReadOnlyByteBuffer() : null);
+        }
+    }
+}

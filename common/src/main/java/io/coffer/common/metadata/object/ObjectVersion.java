@@ -1,0 +1,120 @@
+package io.coffer.common.metadata.object;
+
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.Reply.Entry;
+import io.coffer.proto.metadata.ReplyMessages;
+import io.coffer.proto.metadata.ValueMessages;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A version of an object, or a delete marker, as reads and listings see it.
+ *
+ * @param nullVersion whether S3 shows its version id as {@code null}
+ * @param etag without quotes: 32 hex digits, or those with {@code -N} for N parts; empty for a delete marker
+ * @param size bytes
+ * @param modifiedMillis since 1970
+ * @param parts number of parts it was assembled from; 0 when it was not
+ * @param checksum null when the client gave none and none was made
+ * @param pieces of which it was put together by appends or composition; 0 for any other, and in listings
+ */
+public record ObjectVersion(
+        String key,
+        VersionId version,
+        boolean nullVersion,
+        boolean latest,
+        boolean deleteMarker,
+        AccountId owner,
+        String etag,
+        long size,
+        long modifiedMillis,
+        int parts,
+        @Nullable StoredChecksum checksum,
+        ObjectAttributes attributes,
+        int pieces) {
+    /** A version that wasn't put together of others. */
+    public ObjectVersion(
+            String key,
+            VersionId version,
+            boolean nullVersion,
+            boolean latest,
+            boolean deleteMarker,
+            AccountId owner,
+            String etag,
+            long size,
+            long modifiedMillis,
+            int parts,
+            @Nullable StoredChecksum checksum,
+            ObjectAttributes attributes) {
+        this(
+                key,
+                version,
+                nullVersion,
+                latest,
+                deleteMarker,
+                owner,
+                etag,
+                size,
+                modifiedMillis,
+                parts,
+                checksum,
+                attributes,
+                0);
+    }
+
+    public ValueMessages.ObjectVersion toMessage() {
+        ValueMessages.ObjectVersion.Builder m = ValueMessages.ObjectVersion.newBuilder()
+                .setKey(key)
+                .setVersion(version.sequence())
+                .setNullVersion(nullVersion)
+                .setLatest(latest)
+                .setDeleteMarker(deleteMarker)
+                .setOwner(IdCodec.encode(owner))
+                .setEtag(etag)
+                .setSize(size)
+                .setModifiedMillis(modifiedMillis)
+                .setParts(parts)
+                .setPieces(pieces)
+                .setAttributes(attributes.toMessage());
+        if (checksum != null) {
+            m.setChecksum(checksum.toMessage());
+        }
+        return m.build();
+    }
+
+    public static ObjectVersion fromMessage(ValueMessages.ObjectVersion m) {
+        return new ObjectVersion(
+                m.getKey(),
+                new VersionId(m.getVersion()),
+                m.getNullVersion(),
+                m.getLatest(),
+                m.getDeleteMarker(),
+                IdCodec.account(m.getOwner()),
+                m.getEtag(),
+                m.getSize(),
+                m.getModifiedMillis(),
+                m.getParts(),
+                m.hasChecksum() ? StoredChecksum.fromMessage(m.getChecksum()) : null,
+                ObjectAttributes.fromMessage(m.getAttributes()),
+                m.getPieces());
+    }
+
+    public static ReplyMessages.VersionEntry entryToMessage(Entry<ObjectVersion> entry) {
+        ReplyMessages.VersionEntry.Builder m = ReplyMessages.VersionEntry.newBuilder();
+        return switch (entry) {
+            case Entry.Item<ObjectVersion>(ObjectVersion version) ->
+                m.setItem(version.toMessage()).build();
+            case Entry.CommonPrefix<ObjectVersion>(String prefix) ->
+                m.setCommonPrefix(prefix).build();
+        };
+    }
+
+    public static Entry<ObjectVersion> entryFromMessage(ReplyMessages.VersionEntry m) {
+        return switch (m.getEntryCase()) {
+            case ITEM -> new Entry.Item<>(ObjectVersion.fromMessage(m.getItem()));
+            case COMMON_PREFIX -> new Entry.CommonPrefix<>(m.getCommonPrefix());
+            case ENTRY_NOT_SET -> throw new IllegalArgumentException("an empty line of a listing");
+        };
+    }
+}

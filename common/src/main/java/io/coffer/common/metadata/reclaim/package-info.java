@@ -1,0 +1,5 @@
+/** The values, commands, queries and replies about giving back the bytes of removed versions and parts. */
+@NullMarked
+package io.coffer.common.metadata.reclaim;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,98 @@
+package io.coffer.metaserver.query;
+
+import io.coffer.common.metadata.BucketGroupQuery;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.GetUsage;
+import io.coffer.common.metadata.encryption.FindSeals;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.metadata.upload.UploadQuery;
+import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.bucket.BucketQueries;
+import io.coffer.metaserver.state.encryption.SealQueries;
+import io.coffer.metaserver.state.listing.Listings;
+import io.coffer.metaserver.state.object.ObjectQueries;
+import io.coffer.metaserver.state.reclaim.ReclaimQueries;
+import io.coffer.metaserver.state.upload.UploadQueries;
+import io.coffer.metaserver.store.GroupStore;
+import io.coffer.metaserver.store.NotInMemoryException;
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Snapshot;
+import io.coffer.metaserver.store.Steps;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Answers from a bucket group. Stateless. */
+public final class BucketGroupQueries implements GroupQueries {
+    private final long steppedOver;
+
+    public BucketGroupQueries() {
+        this(Limits.STEPPED_OVER);
+    }
+
+    /** @param steppedOver deleted rows, after which a listing stops if its asker knows how to go on */
+    public BucketGroupQueries(long steppedOver) {
+        this.steppedOver = steppedOver;
+    }
+
+    @Override
+    public Reply answer(GroupStore store, Query<?> query) throws RefusedException {
+        if (!(query instanceof BucketGroupQuery<?> bucket)) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a query of a bucket group");
+        }
+        try (Snapshot snapshot = store.snapshot()) {
+            return answer(store, snapshot, bucket);
+        }
+    }
+
+    @Override
+    public Optional<Reply> answerFromMemory(GroupStore store, Query<?> query) throws RefusedException {
+        if (!(query instanceof BucketGroupQuery<?> bucket) || !isShort(bucket)) {
+            return Optional.empty();
+        }
+        try (Snapshot memory = store.memory()) {
+            return Optional.of(answer(store, memory, bucket));
+        } catch (NotInMemoryException e) {
+            return Optional.empty();
+        }
+    }
+
+    private @Nullable Steps steps(@Nullable ByteBuffer resume) {
+        return resume == null ? null : new Steps(steppedOver);
+    }
+
+    /** Whether a few rows answer it, which are read one by one. */
+    private static boolean isShort(BucketGroupQuery<?> query) {
+        return query instanceof ObjectQuery.GetObject
+                || query instanceof ObjectQuery.ReadRuns
+                || query instanceof UploadQuery.GetUpload
+                || query instanceof GetUsage;
+    }
+
+    private Reply answer(GroupStore store, Reader reader, BucketGroupQuery<?> query) throws RefusedException {
+        return switch (query) {
+            case ObjectQuery<?> aboutObjects ->
+                switch (aboutObjects) {
+                    case ObjectQuery.GetObject q -> ObjectQueries.get(reader, q);
+                    case ObjectQuery.ReadRuns q -> ObjectQueries.readRuns(reader, q);
+                    case ObjectQuery.ListObjects q -> Listings.objects(reader, q, steps(q.resume()));
+                    case ObjectQuery.ListVersions q -> Listings.versions(reader, q, steps(q.resume()));
+                };
+            case UploadQuery<?> aboutUploads ->
+                switch (aboutUploads) {
+                    case UploadQuery.ListUploads q -> Listings.uploads(reader, q, steps(q.resume()));
+                    case UploadQuery.GetUpload q -> UploadQueries.upload(reader, q);
+                    case UploadQuery.ListParts q -> UploadQueries.parts(reader, q);
+                    case UploadQuery.ListObjectParts q -> UploadQueries.objectParts(reader, q);
+                };
+            case ReclaimQuery<?> q -> ReclaimQueries.answer(reader, q);
+            case GetUsage q -> BucketQueries.usage(reader, q);
+            case FindSeals q -> SealQueries.find(reader, q, SealQueries.estimate(store));
+            default -> throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a query of a bucket group");
+        };
+    }
+}

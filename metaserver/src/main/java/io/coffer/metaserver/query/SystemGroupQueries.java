@@ -1,0 +1,129 @@
+package io.coffer.metaserver.query;
+
+import io.coffer.common.cluster.ClusterMapDelta;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.SystemGroupQuery;
+import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.metaserver.state.account.AccountQueries;
+import io.coffer.metaserver.state.bucket.BucketQueries;
+import io.coffer.metaserver.state.cluster.ClusterQueries;
+import io.coffer.metaserver.state.cluster.MapChanges;
+import io.coffer.metaserver.store.Family;
+import io.coffer.metaserver.store.GroupStore;
+import io.coffer.metaserver.store.NotInMemoryException;
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Snapshot;
+import io.coffer.metaserver.store.Transaction;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers from the system group. Every request of a client needs its access key and its bucket, so replies about those are
+ * remembered until a commit touches accounts, keys or buckets.
+ */
+public final class SystemGroupQueries implements GroupQueries {
+    private static final Family[] REMEMBERED = {Family.ACCOUNTS, Family.ACCESS_KEYS, Family.BUCKETS};
+
+    private final ReplyMemory memory = new ReplyMemory();
+
+    private final MapListener listener;
+    private final ClusterQueries cluster;
+
+    // The applier's.
+    private long revision;
+    private @Nullable ClusterMapDelta committing;
+
+    public SystemGroupQueries(MapListener listener) {
+        this(listener, NodeVersions.NONE);
+    }
+
+    /** @param nodes which versions of the cluster they know */
+    public SystemGroupQueries(MapListener listener, NodeVersions nodes) {
+        this.listener = listener;
+        cluster = new ClusterQueries(nodes::current);
+    }
+
+    @Override
+    public void opened(GroupStore store) {
+        revision = MapChanges.revision(store.begin());
+        listener.opened(revision);
+    }
+
+    @Override
+    public void changing(Transaction changes) {
+        if (changes.touches(REMEMBERED)) {
+            memory.startChange();
+        }
+        committing = MapChanges.of(changes, revision);
+    }
+
+    @Override
+    public void committed() {
+        ClusterMapDelta delta = committing;
+        if (delta != null) {
+            revision = delta.revision();
+            listener.changed(delta);
+        }
+    }
+
+    @Override
+    public void changed() {
+        memory.endChange();
+    }
+
+    @Override
+    public Reply answer(GroupStore store, Query<?> query) throws RefusedException {
+        if (!(query instanceof SystemGroupQuery<?> system)) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a query of the system group");
+        }
+        return answer(system, store::snapshot);
+    }
+
+    @Override
+    public Optional<Reply> answerFromMemory(GroupStore store, Query<?> query) throws RefusedException {
+        // The map of a large cluster would keep the caller busy.
+        if (!(query instanceof SystemGroupQuery<?> system) || query instanceof ClusterQuery.GetClusterMap) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(answer(system, store::memory));
+        } catch (NotInMemoryException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Reply answer(SystemGroupQuery<?> query, Supplier<Snapshot> rows) throws RefusedException {
+        boolean remembered = isRemembered(query);
+        long revision = memory.revision();
+        Reply known = remembered ? memory.get(query, revision) : null;
+        if (known != null) {
+            return known;
+        }
+        try (Snapshot snapshot = rows.get()) {
+            Reply reply = answer(snapshot, query);
+            if (remembered) {
+                memory.put(query, reply, revision);
+            }
+            return reply;
+        }
+    }
+
+    private static boolean isRemembered(SystemGroupQuery<?> query) {
+        return query instanceof BucketQuery.GetBucket || query instanceof AccountQuery.GetAccessKey;
+    }
+
+    private Reply answer(Reader reader, SystemGroupQuery<?> query) throws RefusedException {
+        return switch (query) {
+            case BucketQuery<?> q -> BucketQueries.answer(reader, q);
+            case AccountQuery<?> q -> AccountQueries.answer(reader, q);
+            case ClusterQuery<?> q -> cluster.answer(reader, q);
+            default -> throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a query of the system group");
+        };
+    }
+}

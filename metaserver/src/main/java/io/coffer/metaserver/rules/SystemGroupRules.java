@@ -1,0 +1,34 @@
+package io.coffer.metaserver.rules;
+
+import io.coffer.common.id.RequestId;
+import io.coffer.common.metadata.Command;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.account.AccountCommand;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.cluster.VolumeCommand;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.account.AccountRules;
+import io.coffer.metaserver.state.bucket.BucketRules;
+import io.coffer.metaserver.state.cluster.ClusterRules;
+import io.coffer.metaserver.state.cluster.NodeRules;
+import io.coffer.metaserver.state.cluster.VolumeRules;
+import io.coffer.metaserver.store.Transaction;
+
+/** The rules of the system group. */
+public final class SystemGroupRules implements GroupRules {
+    @Override
+    public Reply apply(Transaction tx, Stamp stamp, RequestId request, Command<?> command) throws RefusedException {
+        return switch (command) {
+            case ClusterCommand<?> c -> ClusterRules.apply(tx, stamp, c);
+            case AccountCommand<?> c -> AccountRules.apply(tx, stamp, c);
+            case BucketCommand<?> c -> BucketRules.apply(tx, stamp, c);
+            case NodeCommand<?> c -> NodeRules.apply(tx, stamp, c);
+            case VolumeCommand<?> c -> VolumeRules.apply(tx, stamp, c);
+            default -> throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a command of the system group");
+        };
+    }
+}

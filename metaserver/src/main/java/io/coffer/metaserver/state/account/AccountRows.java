@@ -1,0 +1,60 @@
+package io.coffer.metaserver.state.account;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.account.AccessKey;
+import io.coffer.metaserver.store.Family;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.ScalarRows;
+import io.coffer.metaserver.store.Table;
+import io.coffer.proto.metadata.RowMessages;
+import io.coffer.proto.metadata.ValueMessages;
+
+/** The tables and row keys of accounts and access keys. Tables that share a column family begin with different letters. See {@code docs/formats/metadata-rows.md}. */
+public final class AccountRows {
+    private static final Table.Codec<AccountId> ACCOUNT_ID = new Table.Codec<>() {
+        @Override
+        public byte[] encode(AccountId value) {
+            return Keys.utf8(value.value());
+        }
+
+        @Override
+        public AccountId decode(byte[] bytes) {
+            return new AccountId(ScalarRows.TEXT.decode(bytes));
+        }
+    };
+
+    public static final Table<StoredAccount> ACCOUNTS = Table.ofMessages(
+            Family.ACCOUNTS, RowMessages.AccountRow.parser(), StoredAccount::toRow, StoredAccount::fromRow);
+
+    /** By name and by canonical id. */
+    public static final Table<AccountId> ACCOUNT_INDEX = new Table<>(Family.ACCOUNTS, ACCOUNT_ID);
+
+    public static final Table<AccessKey> ACCESS_KEYS = Table.ofMessages(
+            Family.ACCESS_KEYS, ValueMessages.AccessKey.parser(), AccessKey::toMessage, AccessKey::fromMessage);
+
+    /** By account: the access key. */
+    public static final Table<String> ACCESS_KEY_INDEX = new Table<>(Family.ACCESS_KEYS, ScalarRows.TEXT);
+
+    private AccountRows() {}
+
+    public static byte[] account(AccountId account) {
+        return Keys.utf8("a" + account.value());
+    }
+
+    public static byte[] accountByName(String name) {
+        return Keys.utf8("n" + name);
+    }
+
+    public static byte[] accountByCanonicalId(String canonicalId) {
+        return Keys.utf8("c" + canonicalId);
+    }
+
+    public static byte[] accessKey(String accessKey) {
+        return Keys.utf8("k" + accessKey);
+    }
+
+    /** An index row; with an empty access key, before all those of the account. */
+    public static byte[] accessKeyOf(AccountId account, String accessKey) {
+        return Keys.utf8("o" + account.value() + accessKey);
+    }
+}

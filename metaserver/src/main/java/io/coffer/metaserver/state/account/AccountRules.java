@@ -1,0 +1,88 @@
+package io.coffer.metaserver.state.account;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountCommand;
+import io.coffer.common.metadata.account.AccountCommand.CreateAccount;
+import io.coffer.common.metadata.account.AccountCommand.DeleteAccount;
+import io.coffer.common.metadata.account.AccountCommand.SetAccountEnabled;
+import io.coffer.common.metadata.account.AccountReply;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.store.Transaction;
+
+/** Accounts. Invariant: each has one row by id, one by name, one by canonical id. */
+public final class AccountRules {
+    private AccountRules() {}
+
+    public static Reply apply(Transaction tx, Stamp stamp, AccountCommand<?> command) throws RefusedException {
+        return switch (command) {
+            case AccountCommand.CreateAccount c -> create(tx, stamp, c);
+            case AccountCommand.SetAccountEnabled c -> setEnabled(tx, c);
+            case AccountCommand.DeleteAccount c -> delete(tx, c);
+            case AccountCommand.CreateAccessKey c -> AccessKeyRules.create(tx, stamp, c);
+            case AccountCommand.SetAccessKeyEnabled c -> AccessKeyRules.setEnabled(tx, c);
+            case AccountCommand.DeleteAccessKey c -> AccessKeyRules.delete(tx, c);
+        };
+    }
+
+    static Reply create(Transaction tx, Stamp stamp, CreateAccount c) throws RefusedException {
+        if (c.name().isEmpty() || c.canonicalId().isEmpty()) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "an account needs a name and a canonical id");
+        }
+        if (tx.get(AccountRows.ACCOUNTS, AccountRows.account(c.id())) != null) {
+            throw new RefusedException(Refusal.ACCOUNT_EXISTS, "id");
+        }
+        if (tx.get(AccountRows.ACCOUNT_INDEX, AccountRows.accountByName(c.name())) != null) {
+            throw new RefusedException(Refusal.ACCOUNT_EXISTS, "name");
+        }
+        if (tx.get(AccountRows.ACCOUNT_INDEX, AccountRows.accountByCanonicalId(c.canonicalId())) != null) {
+            throw new RefusedException(Refusal.ACCOUNT_EXISTS, "canonical id");
+        }
+        Account account = new Account(c.id(), c.canonicalId(), c.name(), c.email(), c.root(), true, stamp.nowMillis());
+        tx.put(AccountRows.ACCOUNTS, AccountRows.account(c.id()), new StoredAccount(account, 0));
+        tx.put(AccountRows.ACCOUNT_INDEX, AccountRows.accountByName(c.name()), c.id());
+        tx.put(AccountRows.ACCOUNT_INDEX, AccountRows.accountByCanonicalId(c.canonicalId()), c.id());
+        return new AccountReply(account);
+    }
+
+    static Reply setEnabled(Transaction tx, SetAccountEnabled c) throws RefusedException {
+        StoredAccount stored = require(tx, c.id());
+        Account old = stored.account();
+        Account account = new Account(
+                old.id(), old.canonicalId(), old.name(), old.email(), old.root(), c.enabled(), old.createdMillis());
+        tx.put(AccountRows.ACCOUNTS, AccountRows.account(c.id()), new StoredAccount(account, stored.buckets()));
+        return Reply.DONE;
+    }
+
+    static Reply delete(Transaction tx, DeleteAccount c) throws RefusedException {
+        StoredAccount stored = require(tx, c.id());
+        if (stored.buckets() > 0) {
+            throw new RefusedException(Refusal.ACCOUNT_NOT_EMPTY);
+        }
+        AccessKeyRules.deleteAllOf(tx, c.id());
+        tx.delete(AccountRows.ACCOUNTS, AccountRows.account(c.id()));
+        tx.delete(
+                AccountRows.ACCOUNT_INDEX,
+                AccountRows.accountByName(stored.account().name()));
+        tx.delete(
+                AccountRows.ACCOUNT_INDEX,
+                AccountRows.accountByCanonicalId(stored.account().canonicalId()));
+        return Reply.DONE;
+    }
+
+    public static StoredAccount require(Transaction tx, AccountId id) throws RefusedException {
+        StoredAccount stored = tx.get(AccountRows.ACCOUNTS, AccountRows.account(id));
+        if (stored == null) {
+            throw new RefusedException(Refusal.NO_SUCH_ACCOUNT);
+        }
+        return stored;
+    }
+
+    /** Moves the number of buckets an account owns. */
+    public static void countBuckets(Transaction tx, AccountId id, int change) throws RefusedException {
+        tx.put(AccountRows.ACCOUNTS, AccountRows.account(id), require(tx, id).plusBuckets(change));
+    }
+}

@@ -1,0 +1,5 @@
+/** The rows, rules and queries of accounts and access keys. */
+@NullMarked
+package io.coffer.metaserver.state.account;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,111 @@
+package io.coffer.metaserver.state.bucket;
+
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.PartitionCommand.ApplySettings;
+import io.coffer.common.metadata.bucket.PartitionCommand.ClosePartition;
+import io.coffer.common.metadata.bucket.PartitionCommand.OpenPartition;
+import io.coffer.common.metadata.bucket.PartitionCommand.ReopenPartition;
+import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.content.ReclaimQueue;
+import io.coffer.metaserver.state.content.ReleaseTask;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.Transaction;
+
+/** Starting and ending to serve partitions. A closed partition keeps its row: a late command must not find it new. */
+public final class PartitionRules {
+    private final GroupId self;
+
+    public PartitionRules(GroupId self) {
+        this.self = self;
+    }
+
+    public Reply apply(Transaction tx, Stamp stamp, PartitionCommand<?> command) throws RefusedException {
+        return switch (command) {
+            case PartitionCommand.OpenPartition c -> open(tx, c);
+            case PartitionCommand.ApplySettings c -> applySettings(tx, c);
+            case PartitionCommand.ClosePartition c -> close(tx, stamp, c);
+            case PartitionCommand.ReopenPartition c -> reopen(tx, c);
+        };
+    }
+
+    Reply open(Transaction tx, OpenPartition c) throws RefusedException {
+        byte[] row = Keys.partition(c.partition().id());
+        StoredPartition stored = tx.get(BucketRows.PARTITIONS, row);
+        if (stored == null) {
+            if (!c.partition().group().equals(self)) {
+                throw new RefusedException(Refusal.INVALID_ARGUMENT, "the partition is planned for another group");
+            }
+            tx.put(BucketRows.PARTITIONS, row, new StoredPartition(c.bucket(), c.partition(), false, 0, c.settings()));
+        } else if (stored.closed()) {
+            throw new RefusedException(Refusal.NO_SUCH_BUCKET);
+        } else if (!stored.bucket().equals(c.bucket()) || !stored.partition().equals(c.partition())) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "the partition was opened otherwise");
+        } else {
+            takeSettings(tx, row, stored, c.settings());
+        }
+        return Reply.DONE;
+    }
+
+    /** A closed partition takes them as well: it may be reopened. */
+    static Reply applySettings(Transaction tx, ApplySettings c) throws RefusedException {
+        byte[] row = Keys.partition(c.partition());
+        StoredPartition stored = tx.get(BucketRows.PARTITIONS, row);
+        if (stored == null || !stored.bucket().equals(c.bucket())) {
+            throw new RefusedException(Refusal.WRONG_PARTITION);
+        }
+        takeSettings(tx, row, stored, c.settings());
+        return Reply.DONE;
+    }
+
+    private static void takeSettings(Transaction tx, byte[] row, StoredPartition stored, PartitionSettings settings) {
+        if (settings.revision() > stored.settings().revision()) {
+            tx.put(BucketRows.PARTITIONS, row, stored.withSettings(settings));
+        }
+    }
+
+    public static Reply close(Transaction tx, Stamp stamp, ClosePartition c) throws RefusedException {
+        byte[] row = Keys.partition(c.partition());
+        StoredPartition stored = tx.get(BucketRows.PARTITIONS, row);
+        if (stored == null) {
+            return Reply.DONE;
+        }
+        if (!stored.bucket().equals(c.bucket())) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "the partition is another bucket's");
+        }
+        Usage usage = tx.get(BucketRows.COUNTERS, row);
+        if (usage != null && usage.versions() + usage.deleteMarkers() > 0) {
+            throw new RefusedException(Refusal.BUCKET_NOT_EMPTY);
+        }
+        if (!stored.closed()) {
+            close(tx, stamp, stored);
+        }
+        return Reply.DONE;
+    }
+
+    /** Whatever is in it. Its uploads are aborted. */
+    public static void close(Transaction tx, Stamp stamp, StoredPartition stored) {
+        byte[] row = Keys.partition(stored.partition().id());
+        Usage usage = tx.get(BucketRows.COUNTERS, row);
+        if (usage != null && usage.uploads() > 0) {
+            tx.put(BucketRows.COUNTERS, row, usage.withoutUploads());
+            ReclaimQueue.add(
+                    tx, new ReleaseTask.PartitionUploads(stored.partition().id()), stamp.nowMillis());
+        }
+        tx.put(BucketRows.PARTITIONS, row, stored.closedAt(stamp.tick()));
+    }
+
+    static Reply reopen(Transaction tx, ReopenPartition c) throws RefusedException {
+        byte[] row = Keys.partition(c.partition());
+        StoredPartition stored = tx.get(BucketRows.PARTITIONS, row);
+        if (stored == null || !stored.bucket().equals(c.bucket())) {
+            throw new RefusedException(Refusal.WRONG_PARTITION);
+        }
+        tx.put(BucketRows.PARTITIONS, row, stored.reopened());
+        return Reply.DONE;
+    }
+}

@@ -1,0 +1,54 @@
+package io.coffer.metaserver.state.bucket;
+
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.KeyOrder;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.proto.metadata.RowMessages;
+
+/**
+ * A partition that this group serves, or served.
+ *
+ * @param uploadsAfter uploads with a lower sequence were aborted when the partition was closed
+ * @param settings of the bucket, as far as the partition was told
+ */
+public record StoredPartition(
+        BucketId bucket, Partition partition, boolean closed, long uploadsAfter, PartitionSettings settings) {
+    public boolean contains(String key) {
+        return KeyOrder.compare(partition.startKey(), key) <= 0
+                && (partition.endKey().isEmpty() || KeyOrder.compare(key, partition.endKey()) < 0);
+    }
+
+    public StoredPartition closedAt(long sequence) {
+        return new StoredPartition(bucket, partition, true, sequence, settings);
+    }
+
+    public StoredPartition reopened() {
+        return new StoredPartition(bucket, partition, false, uploadsAfter, settings);
+    }
+
+    public StoredPartition withSettings(PartitionSettings newSettings) {
+        return new StoredPartition(bucket, partition, closed, uploadsAfter, newSettings);
+    }
+
+    RowMessages.PartitionRow toRow() {
+        RowMessages.PartitionRow.Builder row = RowMessages.PartitionRow.newBuilder()
+                .setBucket(bucket.value())
+                .setPartition(partition.toMessage())
+                .setClosed(closed)
+                .setUploadsAfter(uploadsAfter);
+        if (!settings.equals(PartitionSettings.UNTOLD)) {
+            row.setSettings(settings.toMessage());
+        }
+        return row.build();
+    }
+
+    static StoredPartition fromRow(RowMessages.PartitionRow row) {
+        return new StoredPartition(
+                new BucketId(row.getBucket()),
+                Partition.fromMessage(row.getPartition()),
+                row.getClosed(),
+                row.getUploadsAfter(),
+                row.hasSettings() ? PartitionSettings.fromMessage(row.getSettings()) : PartitionSettings.UNTOLD);
+    }
+}

@@ -1,0 +1,85 @@
+package io.coffer.metaserver.state.cluster;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.cluster.ClusterIdReply;
+import io.coffer.common.metadata.cluster.ClusterMapReply;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.cluster.MarksReply;
+import io.coffer.common.metadata.cluster.TokensReply;
+import io.coffer.metaserver.store.GroupFormat;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Tables;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Answers the queries about the cluster. Thread-safe. */
+public final class ClusterQueries {
+    private final Supplier<Map<NodeId, KnownVersions>> nodeVersions;
+
+    /** The last cluster map that was read: every change of its rows makes a new revision. */
+    private volatile ClusterMap clusterMap = ClusterMap.EMPTY;
+
+    /** @param nodeVersions tells which versions of the cluster each node knows */
+    public ClusterQueries(Supplier<Map<NodeId, KnownVersions>> nodeVersions) {
+        this.nodeVersions = nodeVersions;
+    }
+
+    public Reply answer(Reader reader, ClusterQuery<?> query) throws RefusedException {
+        return switch (query) {
+            case ClusterQuery.GetClusterMap() -> clusterMap(reader);
+            case ClusterQuery.GetMemberMarks q -> marks(reader, q);
+            case ClusterQuery.ListTokens() -> new TokensReply(reader.all(ClusterRows.TOKENS, Keys.letter('t')));
+            case ClusterQuery.GetDocument q -> document(reader, q);
+            case ClusterQuery.GetClusterId() -> clusterId(reader);
+        };
+    }
+
+    private Reply clusterId(Reader reader) {
+        GroupFormat format = reader.get(Tables.FORMAT, Tables.FORMAT_ROW);
+        return new ClusterIdReply(
+                reader.get(ClusterRows.CLUSTER_ID, ClusterRows.CLUSTER_ID_ROW),
+                format == null ? KnownVersions.FIRST : format.version(),
+                nodeVersions.get());
+    }
+
+    private Reply clusterMap(Reader reader) {
+        long stored = MapChanges.revision(reader);
+        ClusterMap map = clusterMap;
+        if (map.revision() != stored) {
+            map = ClusterMap.of(
+                    stored,
+                    reader.all(ClusterRows.NODES, Keys.letter('n')),
+                    reader.all(ClusterRows.DISKS, Keys.letter('d')),
+                    reader.all(ClusterRows.VOLUMES, Keys.letter('v')),
+                    reader.all(ClusterRows.GROUPS, Keys.letter('g')),
+                    reader.all(ClusterRows.REMOVED_NODES, Keys.letter('o')));
+            clusterMap = map;
+        }
+        return new ClusterMapReply(map);
+    }
+
+    private static Reply marks(Reader reader, ClusterQuery.GetMemberMarks q) throws RefusedException {
+        Volume volume = reader.get(ClusterRows.VOLUMES, ClusterRows.volume(q.volume()));
+        if (volume == null) {
+            throw new RefusedException(Refusal.NO_SUCH_VOLUME);
+        }
+        Long marks = reader.get(ClusterRows.MEMBER_MARKS, ClusterRows.memberMarks(q.volume(), q.index()));
+        return new MarksReply(marks == null ? 0 : marks, volume);
+    }
+
+    private static Reply document(Reader reader, ClusterQuery.GetDocument q) throws RefusedException {
+        DocumentReply document = reader.get(ClusterRows.DOCUMENTS, ClusterRows.document(q.name()));
+        if (document == null) {
+            throw new RefusedException(Refusal.NO_SUCH_DOCUMENT, q.name());
+        }
+        return document;
+    }
+}

@@ -1,0 +1,138 @@
+package io.coffer.metaserver.state.cluster;
+
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.MetadataGroup;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.RemovedNode;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.cluster.JoinToken;
+import io.coffer.metaserver.store.Family;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.ScalarRows;
+import io.coffer.metaserver.store.Table;
+import io.coffer.proto.metadata.RowMessages;
+import io.coffer.proto.metadata.ValueMessages;
+import java.nio.ByteBuffer;
+import java.util.UUID;
+
+/** The tables and row keys of the cluster map, the join tokens and the cluster's named values. Tables that share a column family begin with different letters. See {@code docs/formats/metadata-rows.md}. */
+public final class ClusterRows {
+    public static final Table<Allocators> ALLOCATORS =
+            Table.ofMessages(Family.META, RowMessages.AllocatorsRow.parser(), Allocators::toRow, Allocators::fromRow);
+    public static final byte[] ALLOCATORS_ROW = Keys.utf8("allocators");
+
+    public static final Table<ClusterId> CLUSTER_ID =
+            Table.ofMessages(Family.META, ValueMessages.Id128.parser(), IdCodec::encode, IdCodec::cluster);
+    public static final byte[] CLUSTER_ID_ROW = Keys.utf8("cluster");
+
+    public static final Table<Node> NODES =
+            Table.ofMessages(Family.CLUSTER, ValueMessages.Node.parser(), Node::toMessage, Node::fromMessage);
+    public static final Table<Disk> DISKS =
+            Table.ofMessages(Family.CLUSTER, ValueMessages.Disk.parser(), Disk::toMessage, Disk::fromMessage);
+    public static final Table<Volume> VOLUMES =
+            Table.ofMessages(Family.CLUSTER, ValueMessages.Volume.parser(), Volume::toMessage, Volume::fromMessage);
+
+    public static final Table<MetadataGroup> GROUPS = Table.ofMessages(
+            Family.CLUSTER, ValueMessages.MetadataGroup.parser(), MetadataGroup::toMessage, MetadataGroup::fromMessage);
+    public static final Table<RemovedNode> REMOVED_NODES = Table.ofMessages(
+            Family.CLUSTER, ValueMessages.RemovedNode.parser(), RemovedNode::toMessage, RemovedNode::fromMessage);
+
+    /** How often writes have passed a member of a volume by. */
+    public static final Table<Long> MEMBER_MARKS = new Table<>(Family.CLUSTER, ScalarRows.NUMBER);
+
+    public static final Table<DiskReport> DISK_REPORTS = Table.ofMessages(
+            Family.CLUSTER, RowMessages.DiskReportRow.parser(), DiskReport::toRow, DiskReport::fromRow);
+    public static final Table<JoinToken> TOKENS = Table.ofMessages(
+            Family.CLUSTER, ValueMessages.JoinToken.parser(), JoinToken::toMessage, JoinToken::fromMessage);
+    public static final Table<DocumentReply> DOCUMENTS = Table.ofMessages(
+            Family.CLUSTER, ValueMessages.Document.parser(), DocumentReply::toMessage, DocumentReply::fromMessage);
+
+    private ClusterRows() {}
+
+    public static byte[] node(NodeId node) {
+        return uuid('n', node.value());
+    }
+
+    public static byte[] removedNode(NodeId node) {
+        return uuid('o', node.value());
+    }
+
+    public static byte[] disk(DiskId disk) {
+        return uuid('d', disk.value());
+    }
+
+    public static byte[] volume(VolumeId volume) {
+        return ByteBuffer.allocate(1 + Long.BYTES)
+                .put((byte) 'v')
+                .putLong(volume.value())
+                .array();
+    }
+
+    public static byte[] group(GroupId group) {
+        return ByteBuffer.allocate(1 + Integer.BYTES)
+                .put((byte) 'g')
+                .putInt(group.value())
+                .array();
+    }
+
+    /** The node of a row's key that {@link #node} or {@link #removedNode} made. */
+    public static NodeId nodeOf(byte[] row) {
+        return new NodeId(uuidOf(row));
+    }
+
+    /** The disk of a row's key that {@link #disk} made. */
+    public static DiskId diskOf(byte[] row) {
+        return new DiskId(uuidOf(row));
+    }
+
+    /** The volume of a row's key that {@link #volume} made. */
+    public static VolumeId volumeOf(byte[] row) {
+        return new VolumeId(ByteBuffer.wrap(row).getLong(1));
+    }
+
+    /** The group of a row's key that {@link #group} made. */
+    public static GroupId groupOf(byte[] row) {
+        return new GroupId(ByteBuffer.wrap(row).getInt(1));
+    }
+
+    private static UUID uuidOf(byte[] row) {
+        ByteBuffer id = ByteBuffer.wrap(row, 1, 2 * Long.BYTES);
+        long high = id.getLong();
+        return new UUID(high, id.getLong());
+    }
+
+    public static byte[] memberMarks(VolumeId volume, int index) {
+        return ByteBuffer.allocate(1 + Long.BYTES + Integer.BYTES)
+                .put((byte) 'm')
+                .putLong(volume.value())
+                .putInt(index)
+                .array();
+    }
+
+    public static byte[] diskReport(DiskId disk) {
+        return uuid('r', disk.value());
+    }
+
+    public static byte[] token(String id) {
+        return Keys.utf8("t" + id);
+    }
+
+    public static byte[] document(String name) {
+        return Keys.utf8("x" + name);
+    }
+
+    private static byte[] uuid(char letter, UUID id) {
+        return ByteBuffer.allocate(1 + 2 * Long.BYTES)
+                .put((byte) letter)
+                .putLong(id.getMostSignificantBits())
+                .putLong(id.getLeastSignificantBits())
+                .array();
+    }
+}

@@ -1,0 +1,41 @@
+package io.coffer.metaserver.state.cluster;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.Reply;
+import io.coffer.metaserver.state.InvariantViolation;
+import io.coffer.metaserver.store.GroupFormat;
+import io.coffer.metaserver.store.Tables;
+import io.coffer.metaserver.store.Transaction;
+
+/**
+ * The version of the cluster that a group has reached. It never goes down. Rules ask for it before they do what earlier releases don't, so that it
+ * is the log that decides what an entry does, and not the program.
+ */
+public final class ClusterVersionRules {
+    private ClusterVersionRules() {}
+
+    public static Reply raise(Transaction tx, int version) {
+        GroupFormat format = format(tx);
+        if (version > KnownVersions.OWN.newest()) {
+            throw new InvariantViolation("the cluster goes on to version " + version + ", and this program knows "
+                    + KnownVersions.OWN + ": run a newer release here");
+        }
+        if (version > format.version()) {
+            tx.put(Tables.FORMAT, Tables.FORMAT_ROW, format.withVersion(version));
+        }
+        return Reply.DONE;
+    }
+
+    /** Whether the group may store what came with a version. */
+    public static boolean hasReached(Transaction tx, int version) {
+        return format(tx).version() >= version;
+    }
+
+    private static GroupFormat format(Transaction tx) {
+        GroupFormat format = tx.get(Tables.FORMAT, Tables.FORMAT_ROW);
+        if (format == null) {
+            throw new InvariantViolation("a store without a format");
+        }
+        return format;
+    }
+}

@@ -1,0 +1,114 @@
+package io.coffer.metaserver.state.listing;
+
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.object.ObjectQuery.ListObjects;
+import io.coffer.common.metadata.object.ObjectQuery.ListVersions;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.ObjectsPage;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.VersionsPage;
+import io.coffer.common.metadata.upload.Upload;
+import io.coffer.common.metadata.upload.UploadQuery.ListUploads;
+import io.coffer.common.metadata.upload.UploadsPage;
+import io.coffer.metaserver.state.bucket.Partitions;
+import io.coffer.metaserver.state.bucket.StoredPartition;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Steps;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Pages of objects, versions and uploads. With steps, which are for askers that know how to go on, a page may end early. */
+public final class Listings {
+    private Listings() {}
+
+    public static Reply objects(Reader reader, ListObjects q, @Nullable Steps steps) throws RefusedException {
+        StoredPartition partition = open(reader, q.partition(), q.limit());
+        byte[] prefix = Keys.utf8(q.prefix());
+        Rollup rollup = new Rollup(prefix, Keys.utf8(q.delimiter()), q.limit());
+        KeyRange range = KeyRange.of(partition, prefix, rollup.startBehind(Keys.utf8(q.after())));
+        if (range.isEmpty()) {
+            return new ObjectsPage(List.of(), false, "");
+        }
+        try (ObjectCursor objects = new ObjectCursor(reader, range, stop(q.resume()), steps)) {
+            Rollup.Page<ObjectVersion> page = rollup.page(objects);
+            return new ObjectsPage(page.entries(), page.truncated(), page.last(), page.resume());
+        }
+    }
+
+    public static Reply versions(Reader reader, ListVersions q, @Nullable Steps steps) throws RefusedException {
+        StoredPartition partition = open(reader, q.partition(), q.limit());
+        byte[] prefix = Keys.utf8(q.prefix());
+        byte[] after = Keys.utf8(q.after());
+        Rollup rollup = new Rollup(prefix, Keys.utf8(q.delimiter()), q.limit());
+        boolean inside = q.afterVersion() != null && isShownItself(rollup, prefix, after);
+        KeyRange range = KeyRange.of(partition, prefix, inside ? after : rollup.startBehind(after));
+        if (range.isEmpty()) {
+            return new VersionsPage(List.of(), false);
+        }
+        try (VersionCursor versions =
+                versions(new VersionCursor.Scans(reader, range, q.attributes(), steps), q, inside)) {
+            Rollup.Page<ObjectVersion> page = rollup.page(versions);
+            return new VersionsPage(page.entries(), page.truncated(), page.resume());
+        }
+    }
+
+    /** @param inside whether the page begins between the versions of a key */
+    private static VersionCursor versions(VersionCursor.Scans scans, ListVersions q, boolean inside) {
+        byte[] stop = stop(q.resume());
+        if (stop != null) {
+            return VersionCursor.resumed(scans, stop);
+        }
+        VersionSelector behind = q.afterVersion();
+        return inside && behind != null
+                ? VersionCursor.behind(scans, Keys.utf8(q.after()), behind)
+                : VersionCursor.over(scans);
+    }
+
+    public static Reply uploads(Reader reader, ListUploads q, @Nullable Steps steps) throws RefusedException {
+        StoredPartition partition = open(reader, q.partition(), q.limit());
+        byte[] prefix = Keys.utf8(q.prefix());
+        byte[] after = Keys.utf8(q.after());
+        Rollup rollup = new Rollup(prefix, Keys.utf8(q.delimiter()), q.limit());
+        boolean inside = q.afterUpload() != null && isShownItself(rollup, prefix, after);
+        KeyRange range = KeyRange.of(partition, prefix, inside ? after : rollup.startBehind(after));
+        if (range.isEmpty()) {
+            return new UploadsPage(List.of(), false);
+        }
+        try (UploadCursor uploads =
+                new UploadCursor(reader, range, partition.uploadsAfter(), stop(q.resume()), steps)) {
+            if (inside && q.afterUpload() != null && stop(q.resume()) == null) {
+                uploads.startBehind(after, q.afterUpload());
+            }
+            Rollup.Page<Upload> page = rollup.page(uploads);
+            return new UploadsPage(page.entries(), page.truncated(), page.resume());
+        }
+    }
+
+    /** Where the answer before stopped; null to begin. */
+    private static byte @Nullable [] stop(@Nullable ByteBuffer resume) {
+        if (resume == null || !resume.hasRemaining()) {
+            return null;
+        }
+        byte[] stop = new byte[resume.remaining()];
+        resume.duplicate().get(stop);
+        return stop;
+    }
+
+    /** Whether the page can continue inside a key: it is in the range and not rolled up. */
+    private static boolean isShownItself(Rollup rollup, byte[] prefix, byte[] key) {
+        return key.length > 0 && Keys.startsWith(key, prefix) && rollup.commonPrefixEnd(key) < 0;
+    }
+
+    private static StoredPartition open(Reader reader, PartitionRef ref, int limit) throws RefusedException {
+        if (limit < 0 || limit > Query.MAX_PAGE) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "a page of " + limit);
+        }
+        return Partitions.require(reader, ref);
+    }
+}

@@ -1,0 +1,73 @@
+package io.coffer.metaserver.state.object;
+
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectCommand.PutObject;
+import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.bucket.Scope;
+import io.coffer.metaserver.state.content.Content;
+import io.coffer.metaserver.state.content.ContentReader;
+import io.coffer.metaserver.store.Transaction;
+import org.jspecify.annotations.Nullable;
+
+/** Applies the commands about objects. It writes and copies objects itself, and passes the other commands on to their rules. */
+public final class ObjectRules {
+    private final ContentRules contents;
+    private final AppendRules appends;
+
+    public ObjectRules(ContentRules contents) {
+        this.contents = contents;
+        appends = new AppendRules(contents);
+    }
+
+    public Reply apply(Transaction tx, Stamp stamp, ObjectCommand<?> command) throws RefusedException {
+        return switch (command) {
+            case ObjectCommand.PutObject c -> put(tx, stamp, c);
+            case ObjectCommand.DeleteObject c -> DeleteRules.delete(tx, stamp, c);
+            case ObjectCommand.DeleteObjects c -> DeleteRules.deleteAll(tx, stamp, c);
+            case ObjectCommand.ChangeVersion c -> VersionRules.change(tx, stamp, c);
+            case ObjectCommand.AppendObject c -> appends.append(tx, stamp, c);
+            case ObjectCommand.ComposeObject c -> ComposeRules.compose(tx, stamp, c);
+            case ObjectCommand.RenameObject c -> RenameRules.rename(tx, stamp, c);
+            case ObjectCommand.PurgePartition c -> PartitionPurge.purge(tx, stamp, c);
+        };
+    }
+
+    public Reply put(Transaction tx, Stamp stamp, PutObject c) throws RefusedException {
+        Scope scope = Scope.enter(tx, stamp, c.partition(), c.key());
+        checkChecksum(c.checksum());
+        LockRules.requirePossible(scope, c.attributes().lock());
+        KeyVersions versions = new KeyVersions(scope, c.key());
+        Conditions.check(c.condition(), versions.current());
+        // The source may be what is replaced: it is referenced before that is given up.
+        Content content = contents.take(scope, c.payload(), c.size(), true);
+        int parts = content instanceof Content.Assembly assembly
+                ? ContentReader.assembly(tx, assembly.upload()).layout().count()
+                : 0;
+        StoredVersion version = new StoredVersion(
+                stamp.tick(),
+                scope.versioning(c.versioning()) != Versioning.ENABLED,
+                false,
+                c.owner(),
+                c.etag(),
+                c.size(),
+                parts,
+                c.checksum(),
+                LockRules.ofNew(scope, c.attributes()),
+                content);
+        versions.add(version);
+        return new PutReply(version.id(), version.nullVersion(), version.modifiedMillis());
+    }
+
+    /** A checksum is stored as its bytes. */
+    public static void checkChecksum(@Nullable StoredChecksum checksum) throws RefusedException {
+        if (checksum != null && checksum.algorithm().decode(checksum.value()).isEmpty()) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a " + checksum.algorithm());
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.coffer.metaserver.state.object;
+
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.object.ObjectCommand.PurgePartition;
+import io.coffer.common.metadata.object.PurgedReply;
+import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.bucket.BucketRows;
+import io.coffer.metaserver.state.bucket.PartitionRules;
+import io.coffer.metaserver.state.bucket.Scope;
+import io.coffer.metaserver.state.bucket.StoredPartition;
+import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.Rows;
+import io.coffer.metaserver.store.Table;
+import io.coffer.metaserver.store.Transaction;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Closes a partition and empties it bit by bit. Each version is removed as any delete would remove it, so that locked versions stay. */
+final class PartitionPurge {
+    /** Where a purge is: among the noncurrent versions, which go first, or among the current ones. */
+    private static final byte OTHERS = 1;
+
+    private static final byte CURRENT = 2;
+
+    private PartitionPurge() {}
+
+    static Reply purge(Transaction tx, Stamp stamp, PurgePartition c) throws RefusedException {
+        StoredPartition stored = tx.get(BucketRows.PARTITIONS, Keys.partition(c.partition()));
+        if (stored == null || !stored.bucket().equals(c.bucket())) {
+            throw new RefusedException(Refusal.WRONG_PARTITION);
+        }
+        if (!stored.closed()) {
+            PartitionRules.close(tx, stamp, stored);
+        }
+        Round round = new Round(Scope.ofClosed(tx, stamp, stored), Math.min(c.maxVersions(), Limits.MAX_PURGED));
+        ByteBuffer last = round.run(c.after());
+        return new PurgedReply(round.versions, round.bytes, round.kept, last);
+    }
+
+    /** What one command may do. */
+    private static final class Round {
+        private final Scope scope;
+        private int left;
+        long versions;
+        long bytes;
+        long kept;
+
+        Round(Scope scope, int left) {
+            this.scope = scope;
+            this.left = left;
+        }
+
+        /** Returns where to go on after; empty at the end. */
+        ByteBuffer run(ByteBuffer after) throws RefusedException {
+            Partition range = scope.partition().partition();
+            if (!after.hasRemaining() || after.get(after.position()) == OTHERS) {
+                byte[] last = pass(
+                        false,
+                        start(after, Keys.escapedPrefix(scope.bucket(), Keys.utf8(range.startKey()))),
+                        range.endKey().isEmpty()
+                                ? null
+                                : Keys.escapedPrefix(scope.bucket(), Keys.utf8(range.endKey())));
+                if (last != null) {
+                    return mark(OTHERS, last);
+                }
+                return left > 0 ? current(range, ByteBuffer.allocate(0)) : mark(CURRENT, new byte[0]);
+            }
+            return current(range, after);
+        }
+
+        private ByteBuffer current(Partition range, ByteBuffer after) throws RefusedException {
+            byte[] last = pass(
+                    true,
+                    start(after, ObjectRows.object(scope.bucket(), range.startKey())),
+                    range.endKey().isEmpty() ? null : ObjectRows.object(scope.bucket(), range.endKey()));
+            return last == null ? ByteBuffer.allocate(0) : mark(CURRENT, last);
+        }
+
+        private static byte[] start(ByteBuffer after, byte[] first) {
+            if (after.remaining() <= 1) {
+                return first;
+            }
+            byte[] row = new byte[after.remaining() - 1];
+            after.get(after.position() + 1, row);
+            return Keys.after(row);
+        }
+
+        private static ByteBuffer mark(byte where, byte[] row) {
+            return ByteBuffer.allocate(1 + row.length).put(where).put(row).flip();
+        }
+
+        /** Returns the last row that was looked at; null if there is none behind it. */
+        private byte @Nullable [] pass(boolean current, byte[] from, byte @Nullable [] to) throws RefusedException {
+            Table<StoredVersion> table = current ? ObjectRows.OBJECTS : ObjectRows.VERSIONS;
+            List<byte[]> rows = new ArrayList<>();
+            List<StoredVersion> found = new ArrayList<>();
+            boolean more;
+            byte[] end = to == null ? Keys.successor(Keys.bucket(scope.bucket())) : to;
+            try (Rows<StoredVersion> cursor = scope.tx().scan(table, from, end)) {
+                for (; cursor.valid() && rows.size() < left; cursor.next()) {
+                    rows.add(cursor.key());
+                    found.add(cursor.value());
+                }
+                more = cursor.valid();
+            }
+            if (more && rows.isEmpty()) {
+                throw new RefusedException(Refusal.INVALID_ARGUMENT, "a purge of no versions");
+            }
+            for (int i = 0; i < rows.size(); i++) {
+                byte[] key = current ? ObjectRows.objectKey(rows.get(i)) : Keys.escapedKey(rows.get(i));
+                remove(Keys.text(key, 0), found.get(i), current);
+            }
+            left -= rows.size();
+            return more ? rows.getLast() : null;
+        }
+
+        /** One that became current meanwhile comes again with the current ones. */
+        private void remove(String key, StoredVersion version, boolean current) {
+            KeyVersions keyVersions = new KeyVersions(scope, key);
+            StoredVersion newest = keyVersions.current();
+            if (!current && newest != null && newest.sequence() == version.sequence()) {
+                return;
+            }
+            int before = scope.tx().mark();
+            try {
+                keyVersions.remove(version, false);
+                versions++;
+                bytes += version.size();
+            } catch (RefusedException e) {
+                scope.tx().rollback(before);
+                kept++;
+            }
+        }
+    }
+}

@@ -1,0 +1,263 @@
+package io.coffer.metaserver.state.object;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.id.VersionId;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.metaserver.state.content.Content;
+import io.coffer.metaserver.state.content.PackedFields;
+import io.coffer.metaserver.state.content.StoredRun;
+import io.coffer.metaserver.store.Table;
+import io.coffer.metaserver.store.View;
+import io.coffer.proto.metadata.RowMessages;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A version of an object, or a delete marker, as it is stored under its key.
+ *
+ * @param sequence the version id; in microseconds since 1970, so that it is the time of modification as well
+ * @param parts number of parts it was assembled from; 0 when it was not
+ */
+public record StoredVersion(
+        long sequence,
+        boolean nullVersion,
+        boolean deleteMarker,
+        AccountId owner,
+        String etag,
+        long size,
+        int parts,
+        @Nullable StoredChecksum checksum,
+        ObjectAttributes attributes,
+        Content content) {
+    private static final long MICROS_PER_MILLI = 1000;
+    private static final String STORAGE_CLASS = "x-amz-storage-class";
+    private static final int MD5_BYTES = 16;
+    private static final int MD5_DIGITS = 2 * MD5_BYTES;
+
+    /** All of a version. */
+    static final Table.Codec<StoredVersion> FULL = new Table.Codec<>() {
+        @Override
+        public byte[] encode(StoredVersion version) {
+            return version.toRow();
+        }
+
+        @Override
+        public StoredVersion decode(byte[] bytes) {
+            RowMessages.VersionRow row = parse(bytes);
+            return fromRow(row, attributesOf(row), contentOf(row));
+        }
+    };
+
+    /** What listings show of a version: of its attributes the storage class, of its content nothing. */
+    static final View.Decoder<StoredVersion> SUMMARY = bytes -> {
+        RowMessages.VersionRow row = parse(bytes);
+        return fromRow(row, storageClass(row), Content.EMPTY);
+    };
+
+    /** All that is known of a version but where its bytes are. */
+    static final View.Decoder<StoredVersion> HEAD = bytes -> {
+        RowMessages.VersionRow row = parse(bytes);
+        return fromRow(row, attributesOf(row), Content.EMPTY);
+    };
+
+    public StoredVersion {
+        if (deleteMarker && (size != 0 || parts != 0 || !content.equals(Content.EMPTY))) {
+            throw new IllegalArgumentException("a delete marker has no content");
+        }
+    }
+
+    public static StoredVersion deleteMarker(long sequence, boolean nullVersion, AccountId owner) {
+        return new StoredVersion(
+                sequence, nullVersion, true, owner, "", 0, 0, null, ObjectAttributes.EMPTY, Content.EMPTY);
+    }
+
+    public StoredVersion withAttributes(ObjectAttributes now) {
+        return new StoredVersion(sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, now, content);
+    }
+
+    public StoredVersion withContent(Content now) {
+        return new StoredVersion(
+                sequence, nullVersion, deleteMarker, owner, etag, size, parts, checksum, attributes, now);
+    }
+
+    public VersionId id() {
+        return new VersionId(sequence);
+    }
+
+    public long modifiedMillis() {
+        return sequence / MICROS_PER_MILLI;
+    }
+
+    /** As reads see it. */
+    public ObjectVersion toObjectVersion(String key, boolean latest) {
+        return new ObjectVersion(
+                key,
+                id(),
+                nullVersion,
+                latest,
+                deleteMarker,
+                owner,
+                etag,
+                size,
+                modifiedMillis(),
+                parts,
+                checksum,
+                attributes,
+                content instanceof Content.Chain chain ? chain.parts() : 0);
+    }
+
+    private static RowMessages.VersionRow parse(byte[] bytes) {
+        try {
+            return RowMessages.VersionRow.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("not a version", e);
+        }
+    }
+
+    private byte[] toRow() {
+        RowMessages.VersionRow.Builder row = RowMessages.VersionRow.newBuilder()
+                .setSequence(sequence)
+                .setNullVersion(nullVersion)
+                .setDeleteMarker(deleteMarker)
+                .setOwner(IdCodec.encode(owner))
+                .setSize(size)
+                .setParts(parts);
+        String base = baseEtag(etag, parts);
+        if (base != null) {
+            row.setEtag(PackedFields.hex(base));
+        } else {
+            row.setEtagText(etag);
+        }
+        if (checksum != null) {
+            row.setChecksum(PackedFields.encodeChecksum(checksum));
+        }
+        encodeAttributes(attributes, row);
+        switch (content) {
+            case Content.Assembly assembly -> row.setAssembly(IdCodec.encode(assembly.upload()));
+            case Content.Chain chain -> row.setChain(chain.toRow());
+            case Content.Runs(List<StoredRun> runs) -> {
+                if (runs.size() == 1
+                        && runs.getFirst() instanceof StoredRun.InlineRow inline
+                        && inline.seal().isNone()
+                        && inline.size() == size) {
+                    row.setInlineId(inline.id());
+                } else {
+                    row.addAllRuns(StoredRun.toRows(runs));
+                }
+            }
+        }
+        return row.build().toByteArray();
+    }
+
+    private static StoredVersion fromRow(RowMessages.VersionRow row, ObjectAttributes attributes, Content content) {
+        return new StoredVersion(
+                row.getSequence(),
+                row.getNullVersion(),
+                row.getDeleteMarker(),
+                Owners.of(row.getOwner()),
+                etagOf(row),
+                row.getSize(),
+                row.getParts(),
+                row.hasChecksum() ? PackedFields.decodeChecksum(row.getChecksum()) : null,
+                attributes,
+                content);
+    }
+
+    /** The hexadecimal part of an ETag as S3 makes them; null for any other. */
+    private static @Nullable String baseEtag(String etag, int parts) {
+        if (parts != 0) {
+            String suffix = "-" + parts;
+            return etag.length() == MD5_DIGITS + suffix.length() && etag.endsWith(suffix) && isHex(etag)
+                    ? etag.substring(0, MD5_DIGITS)
+                    : null;
+        }
+        return etag.length() == MD5_DIGITS && isHex(etag) ? etag : null;
+    }
+
+    private static boolean isHex(String etag) {
+        for (int i = 0; i < MD5_DIGITS; i++) {
+            char c = etag.charAt(i);
+            if ((c < '0' || c > '9') && (c < 'a' || c > 'f')) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static String etagOf(RowMessages.VersionRow row) {
+        if (row.getEtag().isEmpty()) {
+            return row.getEtagText();
+        }
+        String base = PackedFields.hex(row.getEtag());
+        return row.getParts() == 0 ? base : base + "-" + row.getParts();
+    }
+
+    private static void encodeAttributes(ObjectAttributes attributes, RowMessages.VersionRow.Builder row) {
+        String storageClass = attributes.headers().get(STORAGE_CLASS);
+        ObjectAttributes rest = attributes;
+        if (storageClass != null) {
+            row.setStorageClass(storageClass);
+            Map<String, String> headers = new HashMap<>(attributes.headers());
+            headers.remove(STORAGE_CLASS);
+            rest = attributes.withHeaders(headers);
+        }
+        if (!rest.equals(ObjectAttributes.EMPTY)) {
+            row.setAttributes(rest.toMessage().toByteString());
+        }
+    }
+
+    private static ObjectAttributes attributesOf(RowMessages.VersionRow row) {
+        if (row.getAttributes().isEmpty()) {
+            return storageClass(row);
+        }
+        ObjectAttributes rest = PackedFields.decodeAttributes(row.getAttributes());
+        if (row.getStorageClass().isEmpty()) {
+            return rest;
+        }
+        Map<String, String> headers = new HashMap<>(rest.headers());
+        headers.put(STORAGE_CLASS, row.getStorageClass());
+        return rest.withHeaders(headers);
+    }
+
+    private static ObjectAttributes storageClass(RowMessages.VersionRow row) {
+        return row.getStorageClass().isEmpty()
+                ? ObjectAttributes.EMPTY
+                : new ObjectAttributes(Map.of(STORAGE_CLASS, row.getStorageClass()), Map.of());
+    }
+
+    private static Content contentOf(RowMessages.VersionRow row) {
+        if (row.hasAssembly()) {
+            return new Content.Assembly(IdCodec.upload(row.getAssembly()));
+        }
+        if (row.hasChain()) {
+            return Content.Chain.fromRow(row.getChain());
+        }
+        if (row.getInlineId() != 0) {
+            return new Content.Runs(
+                    List.of(new StoredRun.InlineRow(row.getInlineId(), Math.toIntExact(row.getSize()))));
+        }
+        return row.getRunsCount() == 0 ? Content.EMPTY : new Content.Runs(StoredRun.fromRows(row.getRunsList()));
+    }
+
+    /** Owners of rows: nearly always the same one, so the last is kept instead of being made for every row. */
+    private static final class Owners {
+        private record Known(long number, AccountId account) {}
+
+        private static volatile Known last = new Known(0, IdCodec.account(0));
+
+        static AccountId of(long number) {
+            Known known = last;
+            if (known.number() != number) {
+                known = new Known(number, IdCodec.account(number));
+                last = known;
+            }
+            return known.account();
+        }
+    }
+}
