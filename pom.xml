@@ -38,6 +38,7 @@
     <errorprone-annotations.version>2.52.0</errorprone-annotations.version>
     <grpc.version>1.85.1</grpc.version>
     <gson.version>2.14.0</gson.version>
+    <hash4j.version>0.31.0</hash4j.version>
     <guava.version>33.8.0-jre</guava.version>
     <!-- The newest whose XML module is on Central. -->
     <jackson.version>3.2.2</jackson.version>
@@ -255,6 +256,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.dynatrace.hash4j</groupId>
+        <artifactId>hash4j</artifactId>
+        <version>${hash4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

@@ -25,8 +25,8 @@ class CompatibilityPageTest {
               has the headers that are known by then: those of the encryption, but no `x-amz-version-id` and no `x-amz-expiration`.
             - CompleteMultipartUpload with `If-None-Match: *` is refused with 409 when the object was deleted during the upload, but only in a bucket with
               versions: elsewhere nothing is left that would tell.
-            - Checksums by SHA-512, MD5 and the XXHASH family are refused with 501 `NotImplemented` wherever a request names one. The answer names those that
-              are offered.
+            - SHA-512, MD5 and XXHASH checksums are refused with 501 `NotImplemented` in a cluster whose [upgrade](../operations/upgrade.md) from the first
+              release isn't finished.
             - ListMultipartUploads takes any upload's id as `upload-id-marker`, also of one that was aborted since the last page; Amazon refuses ids that don't
               belong to the key.
             - In a cluster whose [upgrade](../operations/upgrade.md) from the first release isn't finished, GetObjectLegalHold answers `OFF` also for an object that

@@ -6,13 +6,18 @@ import java.util.Optional;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
-/** The checksums of S3's {@code x-amz-checksum-*} headers. MD5, which is Content-MD5 and the ETag, is {@link Md5}. */
+/** The checksums of S3's {@code x-amz-checksum-*} headers. Content-MD5 and the ETag are computed by {@link Md5}. */
 public enum ChecksumAlgorithm {
     CRC32(4, true, true),
     CRC32C(4, true, true),
     CRC64NVME(8, true, false),
     SHA1(20, false, true),
-    SHA256(32, false, true);
+    SHA256(32, false, true),
+    SHA512(64, false, true),
+    MD5(16, false, true),
+    XXHASH64(8, false, true),
+    XXHASH3(8, false, true),
+    XXHASH128(16, false, true);
 
     /** What an object gets whose client names none. */
     public static final ChecksumAlgorithm DEFAULT = CRC64NVME;
@@ -74,6 +79,11 @@ public enum ChecksumAlgorithm {
             case CRC64NVME -> new Crc64Nvme();
             case SHA1 -> JdkDigest.of("SHA-1");
             case SHA256 -> JdkDigest.of("SHA-256");
+            case SHA512 -> JdkDigest.of("SHA-512");
+            case MD5 -> Md5.newChecksummer();
+            case XXHASH64 -> XxHash.xxh64();
+            case XXHASH3 -> XxHash.xxh3();
+            case XXHASH128 -> XxHash.xxh128();
         };
     }
 

@@ -35,7 +35,8 @@ public final class CrcCombine {
             case CRC32 -> new Field(CRC32_POLYNOMIAL, Integer.SIZE);
             case CRC32C -> new Field(CRC32C_POLYNOMIAL, Integer.SIZE);
             case CRC64NVME -> new Field(Crc64Slicing.POLYNOMIAL, Long.SIZE);
-            case SHA1, SHA256 -> throw new IllegalArgumentException(algorithm + " can't be combined");
+            case SHA1, SHA256, SHA512, MD5, XXHASH64, XXHASH3, XXHASH128 ->
+                throw new IllegalArgumentException(algorithm + " can't be combined");
         };
         return new CrcCombine(algorithm, field, secondBytes);
     }

@@ -10,7 +10,7 @@ import java.util.Objects;
 final class JdkDigest implements Checksummer {
     /** Never fed, so that cloning them is safe from any thread. */
     private static final Map<String, MessageDigest> FRESH =
-            Map.of("MD5", make("MD5"), "SHA-1", make("SHA-1"), "SHA-256", make("SHA-256"));
+            Map.of("MD5", make("MD5"), "SHA-1", make("SHA-1"), "SHA-256", make("SHA-256"), "SHA-512", make("SHA-512"));
 
     private final MessageDigest digest;
 

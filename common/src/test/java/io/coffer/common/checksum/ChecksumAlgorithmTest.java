@@ -22,6 +22,11 @@ class ChecksumAlgorithmTest {
         "CRC64NVME, ae8b14860a799888",
         "SHA1, f7c3bc1d808e04732adf679965ccc34ca7ae3441",
         "SHA256, 15e2b0d3c33891ebb0f1ef609ec419420c20e320ce94c65fbc8c3312448eb225",
+        "SHA512, d9e6762dd1c8eaf6d61b3c6192fc408d4d6d5f1176d0c29169bc24e71c3f274ad27fcd5811b313d681f7e55ec02d73d499c95455b6b5bb503acf574fba8ffe85",
+        "MD5, 25f9e794323b453885f5181f1b624d0b",
+        "XXHASH64, 8cb841db40e6ae83",
+        "XXHASH3, 72dcb18b67a17dff",
+        "XXHASH128, 33119477ede5dcd5e9716427681d5860",
     })
     void publishedCheckValues(ChecksumAlgorithm algorithm, String expected) {
         Checksummer checksummer = algorithm.newChecksummer();
@@ -113,7 +118,7 @@ class ChecksumAlgorithmTest {
         assertThat(algorithm.supportsComposite()).isEqualTo(composite);
         assertThat(ChecksumAlgorithm.byHeader(header.toUpperCase())).contains(algorithm);
         assertThat(ChecksumAlgorithm.byName(algorithm.name().toLowerCase())).contains(algorithm);
-        assertThat(ChecksumAlgorithm.byName("MD5")).isEmpty();
+        assertThat(ChecksumAlgorithm.byName("ADLER32")).isEmpty();
         assertThat(ChecksumAlgorithm.byHeader("x-amz-checksum-type")).isEmpty();
     }
 }

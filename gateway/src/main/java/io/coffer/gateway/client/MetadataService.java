@@ -144,7 +144,7 @@ public final class MetadataService {
 
     /** Asks one group, without routing. */
     public <R extends Reply> R ask(GroupId group, Query<R> query) throws RefusedException, RequestException {
-        return traced(query, () -> retried(() -> client.query(group, query)));
+        return traced(query, () -> retried(group, () -> client.query(group, query)));
     }
 
     /** When what is made now should be born: {@link MetadataClient#birthMillis}. */
@@ -155,7 +155,7 @@ public final class MetadataService {
     /** Commits a command in one group, without routing. */
     public <R extends Reply> R tell(GroupId group, Command<R> command) throws RefusedException, RequestException {
         RequestId request = RequestId.create(births.millis(), random.get());
-        return traced(command, () -> retried(() -> client.submit(group, request, command)));
+        return traced(command, () -> retried(group, () -> client.submit(group, request, command)));
     }
 
     /** Whether the cluster has reached a version: then it has no process that doesn't know it, and will have none. */
@@ -258,7 +258,8 @@ public final class MetadataService {
         }
     }
 
-    private <R> R retried(Supplier<CompletableFuture<R>> call) throws RefusedException, RequestException {
+    private <R> R retried(GroupId group, Supplier<CompletableFuture<R>> call)
+            throws RefusedException, RequestException {
         long start = System.nanoTime();
         Duration pause = FIRST_PAUSE;
         int turnedAway = 0;
@@ -272,7 +273,11 @@ public final class MetadataService {
                     // This repeat never came to the rules: what became of the first attempt isn't known.
                     throw Refusals.toS3(e);
                 }
-                throw e.refusal() == Refusal.NO_SPACE && client.isOfOneProcess() ? e.untilHelped() : e;
+                // A bucket group reaches the cluster's version a moment after the system group.
+                boolean catchingUp = e.refusal() == Refusal.VERSION_TOO_LOW && !group.isSystem();
+                if (!catchingUp || left.minus(pause).isNegative()) {
+                    throw e.refusal() == Refusal.NO_SPACE && client.isOfOneProcess() ? e.untilHelped() : e;
+                }
             } catch (MetadataUnavailableException e) {
                 boolean late = left.minus(pause).isNegative();
                 switch (e.reason()) {

@@ -4,10 +4,9 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.payload.ChecksumNames;
 
 /**
- * Headers that ask for what isn't offered. To ignore one would break a promise: of a check. Other unknown headers are ignored, as S3 does.
+ * Headers that ask for what isn't offered. To ignore one would store something else than was meant. Other unknown headers are ignored, as S3 does.
  */
 public final class UnofferedHeaders {
     private static final String PREFIX = "x-amz-";
@@ -37,7 +36,7 @@ public final class UnofferedHeaders {
                 }
             }
             case "x-amz-write-offset-bytes" -> throw notImplemented(name);
-            default -> ChecksumNames.requireHeaderOffered(name);
+            default -> {}
         }
     }
 

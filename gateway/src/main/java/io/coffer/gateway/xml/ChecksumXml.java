@@ -9,13 +9,7 @@ final class ChecksumXml {
     private ChecksumXml() {}
 
     static String elementName(ChecksumAlgorithm algorithm) {
-        return switch (algorithm) {
-            case CRC32 -> "ChecksumCRC32";
-            case CRC32C -> "ChecksumCRC32C";
-            case CRC64NVME -> "ChecksumCRC64NVME";
-            case SHA1 -> "ChecksumSHA1";
-            case SHA256 -> "ChecksumSHA256";
-        };
+        return "Checksum" + algorithm.name();
     }
 
     /** The checksum of a part: the value alone. */

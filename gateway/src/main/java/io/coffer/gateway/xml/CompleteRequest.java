@@ -4,24 +4,21 @@ import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.text.SavedText;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
-import io.coffer.gateway.payload.ChecksumNames;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The body of CompleteMultipartUpload: {@code CompleteMultipartUpload}. */
 public record CompleteRequest(List<Part> parts) {
-    private static final Set<String> PART_ELEMENTS = Set.of(
-            "PartNumber",
-            "ETag",
-            "ChecksumCRC32",
-            "ChecksumCRC32C",
-            "ChecksumCRC64NVME",
-            "ChecksumSHA1",
-            "ChecksumSHA256");
+    private static final Set<String> PART_ELEMENTS = Stream.concat(
+                    Stream.of("PartNumber", "ETag"),
+                    Stream.of(ChecksumAlgorithm.values()).map(ChecksumXml::elementName))
+            .collect(Collectors.toUnmodifiableSet());
 
     public CompleteRequest {
         parts = List.copyOf(parts);
@@ -52,11 +49,6 @@ public record CompleteRequest(List<Part> parts) {
     }
 
     private static Part part(XmlElement element) throws RequestException {
-        for (String unoffered : ChecksumNames.UNOFFERED) {
-            if (element.has("Checksum" + unoffered)) {
-                ChecksumNames.requireOffered(unoffered);
-            }
-        }
         element.only(PART_ELEMENTS);
         Map<ChecksumAlgorithm, String> checksums = new EnumMap<>(ChecksumAlgorithm.class);
         for (ChecksumAlgorithm algorithm : ChecksumAlgorithm.values()) {

@@ -281,7 +281,6 @@ class RequestHeadersTest {
     @ParameterizedTest
     @CsvSource({
         "x-amz-write-offset-bytes, 0, NOT_IMPLEMENTED",
-        "x-amz-checksum-sha512, x, NOT_IMPLEMENTED",
     })
     void promisesThatCannotBeKeptAreRefused(String header, String value, RequestError error) {
         assertError(error, () -> UnofferedHeaders.refuse(Headers.of("Host", "h", header, value)));

@@ -10,12 +10,9 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ExpectedDigestsTest {
     /** Verifies the body "hello", trailer and all. */
@@ -119,29 +116,13 @@ class ExpectedDigestsTest {
                 .hasMessage("The algorithm type you specified in x-amz-checksum- header is invalid.");
     }
 
-    /** Amazon has these; to be refused in the same words wherever SDKs name them. */
-    @ParameterizedTest
-    @ValueSource(strings = {"SHA512", "MD5", "XXHASH64", "XXHASH3", "XXHASH128"})
-    void aChecksumThatIsntOfferedIsNamedWithThoseThatAre(String algorithm) {
-        String header = "x-amz-checksum-" + algorithm.toLowerCase(Locale.ROOT);
-        for (RequestException refusal : List.of(
-                refusal("", header, "AAA="),
-                refusal("", "x-amz-trailer", header),
-                refusal("", "x-amz-sdk-checksum-algorithm", algorithm))) {
-            assertThat(refusal.error()).isEqualTo(RequestError.NOT_IMPLEMENTED);
-            assertThat(refusal)
-                    .hasMessage("Checksums by " + algorithm + " are not offered by this server, but by"
-                            + " [CRC32, CRC32C, CRC64NVME, SHA1, SHA256]");
-        }
-    }
-
     @Test
     void theSdksAlgorithmMustFitWhatIsSent() {
         assertThat(refusal("", "x-amz-sdk-checksum-algorithm", "CRC32"))
                 .hasMessageStartingWith("x-amz-sdk-checksum-algorithm specified, but no corresponding");
         assertThat(refusal("", "x-amz-sdk-checksum-algorithm", "CRC16", "x-amz-checksum-crc32", "NhCmhg=="))
                 .hasMessage("Checksum algorithm provided is unsupported. Please try again with any of the valid types:"
-                        + " [CRC32, CRC32C, CRC64NVME, SHA1, SHA256]");
+                        + " [CRC32, CRC32C, CRC64NVME, SHA1, SHA256, SHA512, MD5, XXHASH64, XXHASH3, XXHASH128]");
         assertThat(refusal("", "x-amz-sdk-checksum-algorithm", "SHA1", "x-amz-checksum-crc32", "NhCmhg=="))
                 .hasMessage("Value for x-amz-sdk-checksum-algorithm header is invalid.");
     }

@@ -145,9 +145,9 @@ class RequestDocumentsTest {
                 RequestError.MALFORMED_XML,
                 () -> CompleteRequest.parse(bytes(around.formatted("<Part><PartNumber>1</PartNumber></Part>"))));
         assertError(
-                RequestError.NOT_IMPLEMENTED,
+                RequestError.MALFORMED_XML,
                 () -> CompleteRequest.parse(bytes(around.formatted(
-                        "<Part><PartNumber>1</PartNumber><ETag>e</ETag><ChecksumSHA512>x</ChecksumSHA512></Part>"))));
+                        "<Part><PartNumber>1</PartNumber><ETag>e</ETag><ChecksumADLER32>x</ChecksumADLER32></Part>"))));
     }
 
     @Test

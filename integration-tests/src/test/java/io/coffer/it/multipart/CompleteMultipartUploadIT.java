@@ -201,7 +201,7 @@ class CompleteMultipartUploadIT {
                 "<CompleteMultipartUpload><Part><PartNumber>10001</PartNumber><ETag>x</ETag></Part></CompleteMultipartUpload> | InvalidArgument | 400",
                 "<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>x</ETag></Part></CompleteMultipartUpload> | InvalidPart | 400",
                 "<CompleteMultipartUpload><Part><PartNumber>2</PartNumber><ETag>5d41402abc4b2a76b9719d911017c592</ETag></Part></CompleteMultipartUpload> | InvalidPart | 400",
-                "<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>5d41402abc4b2a76b9719d911017c592</ETag><ChecksumSHA512>x</ChecksumSHA512></Part></CompleteMultipartUpload> | NotImplemented | 501",
+                "<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>5d41402abc4b2a76b9719d911017c592</ETag><ChecksumSHA512>x</ChecksumSHA512></Part></CompleteMultipartUpload> | InvalidArgument | 400",
             })
     void wrongDocumentsChangeNothing(String document, String code, int status) {
         String upload = Multipart.create(store, bucket, "wrong");

@@ -86,7 +86,7 @@ class CreateMultipartUploadIT {
         "SHA256, FULL_OBJECT, The FULL_OBJECT checksum type cannot be used with the sha256 checksum algorithm.",
         "CRC32, HALF, Value for x-amz-checksum-type header is invalid.",
         "'', COMPOSITE, The x-amz-checksum-type header can only be used with the x-amz-checksum-algorithm header.",
-        "ADLER32, '', 'Checksum algorithm provided is unsupported. Please try again with any of the valid types: [CRC32, CRC32C, CRC64NVME, SHA1, SHA256]'",
+        "ADLER32, '', 'Checksum algorithm provided is unsupported. Please try again with any of the valid types: [CRC32, CRC32C, CRC64NVME, SHA1, SHA256, SHA512, MD5, XXHASH64, XXHASH3, XXHASH128]'",
     })
     void notAnyTypeFitsAnyAlgorithm(String algorithm, String type, String message) {
         RawResponse refused = assertRefused(400, "InvalidRequest", create(algorithm, type));

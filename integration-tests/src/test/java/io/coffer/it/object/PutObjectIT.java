@@ -214,7 +214,7 @@ class PutObjectIT {
     @ParameterizedTest
     @EnumSource(
             value = ChecksumAlgorithm.class,
-            names = {"CRC32", "CRC32_C", "SHA1", "SHA256"})
+            names = {"CRC32", "CRC32_C", "SHA1", "SHA256", "SHA512", "XXHASH64", "XXHASH3", "XXHASH128"})
     void checksumsAreVerifiedKeptAndReturned(ChecksumAlgorithm algorithm) {
         String key = "checksum-" + algorithm;
         PutObjectResponse put = store.s3()
@@ -301,7 +301,7 @@ class PutObjectIT {
         "x-amz-checksum-crc32, x, 400, InvalidRequest",
         "x-amz-checksum-crc32c, AAAAAAA=, 400, InvalidRequest",
         "x-amz-checksum-sha1, AAAAAAAAAAAAAAAAAAAAAAAAAAA=, 400, BadDigest",
-        "x-amz-checksum-sha512, AAAA, 501, NotImplemented",
+        "x-amz-checksum-sha512, AAAA, 400, InvalidRequest",
         "x-amz-sdk-checksum-algorithm, CRC32, 400, InvalidRequest",
         "x-amz-server-side-encryption, aws:kms:dsse, 501, NotImplemented",
         "x-amz-server-side-encryption-customer-algorithm, AES256, 400, InvalidArgument",

@@ -1,15 +1,20 @@
 package io.coffer.metaserver.command;
 
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.cluster.ClusterCommand.RaiseClusterVersion;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.wire.MetadataCodec;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * From which version of the cluster on each command, and each field of commands and rows, may be used: the one place that says it. What isn't named here
@@ -22,6 +27,12 @@ public final class InUseFrom {
     /** By the fields' full names in protobuf, such as {@code coffer.metadata.PutObject.key}. */
     static final Map<String, Integer> FIELDS =
             Map.of("coffer.metadata.VersionLock.released", VersionLock.RELEASED_SINCE);
+
+    /** By the values of enumerations. */
+    static final Map<EnumValueDescriptor, Integer> VALUES = Arrays.stream(ChecksumAlgorithm.values())
+            .collect(Collectors.toUnmodifiableMap(
+                    algorithm -> StoredChecksum.algorithmToMessage(algorithm).getValueDescriptor(),
+                    StoredChecksum::storableSince));
 
     private InUseFrom() {}
 
@@ -40,6 +51,8 @@ public final class InUseFrom {
             for (Object value : values) {
                 if (value instanceof Message inner) {
                     needed = Math.max(needed, of(inner, fields));
+                } else if (value instanceof EnumValueDescriptor constant) {
+                    needed = Math.max(needed, VALUES.getOrDefault(constant, KnownVersions.FIRST));
                 }
             }
         }

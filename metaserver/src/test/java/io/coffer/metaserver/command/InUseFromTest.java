@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.proto.metadata.CommandMessages;
 import io.coffer.proto.metadata.RowMessages;
@@ -233,5 +235,17 @@ class InUseFromTest {
         assertThat(InUseFrom.of(MetadataCodec.encode(new ClusterCommand.DeleteToken("")), fields))
                 .as("it isn't used")
                 .isEqualTo(1);
+    }
+
+    @Test
+    void aChecksumThatTheFirstReleaseCannotDecodeNeedsVersion2() {
+        for (ChecksumAlgorithm algorithm : ChecksumAlgorithm.values()) {
+            ValueMessages.Algorithm named = StoredChecksum.algorithmToMessage(algorithm);
+            var put = CommandMessages.PutObject.newBuilder()
+                    .setChecksum(ValueMessages.Checksum.newBuilder().setAlgorithm(named));
+            assertThat(InUseFrom.of(put.build(), Map.of()))
+                    .as(algorithm.name())
+                    .isEqualTo(named.getNumber() <= ValueMessages.Algorithm.SHA256_VALUE ? 1 : 2);
+        }
     }
 }

@@ -42,6 +42,11 @@ public record StoredChecksum(ChecksumAlgorithm algorithm, Type type, String valu
             case CRC64NVME -> ValueMessages.Algorithm.CRC64NVME;
             case SHA1 -> ValueMessages.Algorithm.SHA1;
             case SHA256 -> ValueMessages.Algorithm.SHA256;
+            case SHA512 -> ValueMessages.Algorithm.SHA512;
+            case MD5 -> ValueMessages.Algorithm.MD5;
+            case XXHASH64 -> ValueMessages.Algorithm.XXHASH64;
+            case XXHASH3 -> ValueMessages.Algorithm.XXHASH3;
+            case XXHASH128 -> ValueMessages.Algorithm.XXHASH128;
         };
     }
 
@@ -53,6 +58,11 @@ public record StoredChecksum(ChecksumAlgorithm algorithm, Type type, String valu
             case CRC64NVME -> ChecksumAlgorithm.CRC64NVME;
             case SHA1 -> ChecksumAlgorithm.SHA1;
             case SHA256 -> ChecksumAlgorithm.SHA256;
+            case SHA512 -> ChecksumAlgorithm.SHA512;
+            case MD5 -> ChecksumAlgorithm.MD5;
+            case XXHASH64 -> ChecksumAlgorithm.XXHASH64;
+            case XXHASH3 -> ChecksumAlgorithm.XXHASH3;
+            case XXHASH128 -> ChecksumAlgorithm.XXHASH128;
             case UNRECOGNIZED -> throw new IllegalArgumentException("unknown checksum algorithm");
         };
     }
@@ -72,5 +82,13 @@ public record StoredChecksum(ChecksumAlgorithm algorithm, Type type, String valu
             throw new IllegalArgumentException("a checksum without algorithm or type");
         }
         return new StoredChecksum(algorithm, type, m.getValue());
+    }
+
+    /** The cluster version from which checksums of an algorithm may be stored. */
+    public static int storableSince(ChecksumAlgorithm algorithm) {
+        return switch (algorithm) {
+            case CRC32, CRC32C, CRC64NVME, SHA1, SHA256 -> 1;
+            case SHA512, MD5, XXHASH64, XXHASH3, XXHASH128 -> 2;
+        };
     }
 }

@@ -1,7 +1,9 @@
 package io.coffer.gateway.s3.operation;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
@@ -25,6 +27,18 @@ public final class ChecksumRequest {
     public static @Nullable ChecksumAlgorithm algorithm(Headers headers) throws RequestException {
         String name = headers.first(ALGORITHM);
         return name == null ? null : ChecksumNames.byName(name);
+    }
+
+    /** Refuses an algorithm with NotImplemented while the cluster may have processes that could not read its checksums. */
+    public static void requireStorable(@Nullable ChecksumAlgorithm algorithm, MetadataService metadata)
+            throws RequestException {
+        int since = algorithm == null ? KnownVersions.FIRST : StoredChecksum.storableSince(algorithm);
+        if (since > KnownVersions.FIRST && !metadata.hasReached(since)) {
+            throw new RequestException(
+                    RequestError.NOT_IMPLEMENTED,
+                    algorithm + " checksums are available once the operator has finished this server's upgrade"
+                            + " (coffer admin upgrade finish). Until then, use another algorithm.");
+        }
     }
 
     /** The type that a multipart upload's checksum is to have: what was asked for, or what its algorithm has by default. */

@@ -159,8 +159,7 @@ final class AppendRules {
     /** Whether more bytes than it is of have one that can be told from it. */
     static boolean isJoinable(StoredChecksum checksum) {
         return checksum.type() == StoredChecksum.Type.FULL_OBJECT
-                && checksum.algorithm() != ChecksumAlgorithm.SHA1
-                && checksum.algorithm() != ChecksumAlgorithm.SHA256;
+                && checksum.algorithm().supportsFullObject();
     }
 
     private static byte[] bytes(StoredChecksum checksum) {

@@ -169,7 +169,7 @@ public final class CompleteMultipartUpload implements Operation {
     }
 
     /** The checksum that the client says the object has; of a composite one without the number of parts. */
-    private static @Nullable StoredChecksum expectedChecksum(Headers headers, @Nullable Upload upload)
+    private @Nullable StoredChecksum expectedChecksum(Headers headers, @Nullable Upload upload)
             throws RequestException {
         StoredChecksum expected = null;
         for (ChecksumAlgorithm algorithm : ChecksumAlgorithm.values()) {
@@ -182,6 +182,7 @@ public final class CompleteMultipartUpload implements Operation {
                         RequestError.INVALID_REQUEST,
                         "Expecting a single x-amz-checksum- header. Multiple checksum Types are not allowed.");
             }
+            ChecksumRequest.requireStorable(algorithm, metadata);
             int dash = value.indexOf('-');
             StoredChecksum.Type type = upload == null || upload.checksumType() == null
                     ? dash < 0 ? StoredChecksum.Type.FULL_OBJECT : StoredChecksum.Type.COMPOSITE

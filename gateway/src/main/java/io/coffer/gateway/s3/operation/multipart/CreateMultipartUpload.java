@@ -78,6 +78,7 @@ public final class CreateMultipartUpload implements Operation {
         UnofferedHeaders.refuse(headers);
         ObjectAttributes attributes = request.write().attributes();
         ChecksumAlgorithm algorithm = ChecksumRequest.algorithm(headers);
+        ChecksumRequest.requireStorable(algorithm, metadata);
         StoredChecksum.Type type = ChecksumRequest.type(headers, algorithm);
         Bucket bucket = buckets.of(request);
         AccessLists.Written written = lists.ofWrite(request, bucket);

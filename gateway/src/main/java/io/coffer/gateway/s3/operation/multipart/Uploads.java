@@ -40,6 +40,7 @@ final class Uploads {
      * algorithm, and compare what it names again when it completes the upload. While they may do that, this one keeps the same.
      */
     ChecksumAlgorithm algorithmOfPart(Upload upload, @Nullable ChecksumAlgorithm given) throws RequestException {
+        ChecksumRequest.requireStorable(given, metadata);
         if (upload.checksumAlgorithm() == null
                 && given != null
                 && given != ChecksumAlgorithm.DEFAULT

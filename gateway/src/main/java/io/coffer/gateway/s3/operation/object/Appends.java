@@ -27,6 +27,7 @@ import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.AccessLists;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ChecksumFields;
+import io.coffer.gateway.s3.operation.ChecksumRequest;
 import io.coffer.gateway.s3.operation.ExpiryHeaders;
 import io.coffer.gateway.s3.operation.LockedBodies;
 import io.coffer.gateway.s3.operation.ObjectEncryption;
@@ -121,6 +122,7 @@ final class Appends {
         ObjectAttributes plain = request.write().attributes();
         WriteCondition condition = request.write().condition();
         ExpectedDigests expected = ExpectedDigests.from(headers);
+        ChecksumRequest.requireStorable(expected.algorithm().orElse(null), metadata);
         Bucket bucket = buckets.of(request);
         LockedBodies.require(expected, "Put Object", plain, bucket);
         AccessLists.Written written = lists.ofWrite(request, bucket);

@@ -117,6 +117,7 @@ public final class CopyObject implements Operation {
         boolean replaceTags = isReplace(headers, TAGGING_DIRECTIVE, "Unknown tagging directive.");
         ObjectAttributes attributes = request.write().attributes();
         ChecksumAlgorithm algorithm = ChecksumRequest.algorithm(headers);
+        ChecksumRequest.requireStorable(algorithm, metadata);
         WriteCondition condition = request.write().condition();
         Bucket bucket = buckets.of(request);
         AccessLists.Written written = lists.ofWrite(request, bucket);

@@ -1,6 +1,7 @@
 package io.coffer.gateway.s3.operation.multipart;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.id.AccountId;
@@ -37,6 +38,16 @@ class UploadsTest {
         assertThat(uploads.algorithmOfPart(WITHOUT_ALGORITHM, null)).isEqualTo(ChecksumAlgorithm.DEFAULT);
         group.tell(new ClusterCommand.RaiseClusterVersion(2));
         assertThat(uploads.algorithmOfPart(WITHOUT_ALGORITHM, ChecksumAlgorithm.CRC32))
+                .isEqualTo(ChecksumAlgorithm.DEFAULT);
+    }
+
+    @Test
+    void anAlgorithmThatTheFirstReleaseLacksIsRefusedUntilTheUpgradeIsFinished() throws Exception {
+        assertThatThrownBy(() -> uploads.algorithmOfPart(WITHOUT_ALGORITHM, ChecksumAlgorithm.XXHASH3))
+                .hasMessageContainingAll("XXHASH3", "upgrade finish");
+
+        group.tell(new ClusterCommand.RaiseClusterVersion(2));
+        assertThat(uploads.algorithmOfPart(WITHOUT_ALGORITHM, ChecksumAlgorithm.XXHASH3))
                 .isEqualTo(ChecksumAlgorithm.DEFAULT);
     }
 }
