@@ -23,8 +23,8 @@ class CompatibilityPageTest {
 
             - When CompleteMultipartUpload, CopyObject or UploadPartCopy takes longer than ten seconds, its answer begins before the result is known. It
               has the headers that are known by then: those of the encryption, but no `x-amz-version-id` and no `x-amz-expiration`.
-            - CompleteMultipartUpload with `If-None-Match: *` is refused with 409 when the object was deleted during the upload, but only in a bucket with
-              versions: elsewhere nothing is left that would tell.
+            - CompleteMultipartUpload with `If-None-Match: *` is refused with 409 when the object was deleted during the upload. In a bucket without versions
+              it is not if that object was also created during the upload, or if the upload began before an upgrade from the first release was finished.
             - SHA-512, MD5 and XXHASH checksums are refused with 501 `NotImplemented` in a cluster whose [upgrade](../operations/upgrade.md) from the first
               release isn't finished.
             - ListMultipartUploads takes any upload's id as `upload-id-marker`, also of one that was aborted since the last page; Amazon refuses ids that don't

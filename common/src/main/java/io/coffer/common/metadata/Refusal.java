@@ -60,6 +60,8 @@ public enum Refusal {
     SEAL_TOO_OLD,
     /** The cluster, or the group that was asked, has not reached the version that this needs: an operator has to finish an upgrade. */
     VERSION_TOO_LOW,
+    /** The condition of a completion holds only because the object was deleted after the upload began. */
+    DELETED_MEANWHILE,
     /** The disk that holds the metadata is nearly full. */
     NO_SPACE;
 

@@ -73,6 +73,7 @@ final class AdminException extends Exception {
                     INVALID_PART,
                     INVALID_PART_ORDER,
                     ENTITY_TOO_SMALL,
+                    DELETED_MEANWHILE,
                     CHECKSUM_MISMATCH,
                     SIZE_MISMATCH,
                     TOO_MANY_PARTS,

@@ -24,6 +24,7 @@ public final class Refusals {
                 new RequestException(
                         RequestError.ACCESS_DENIED, "Access Denied because object protected by object lock.");
             case PRECONDITION_FAILED -> new RequestException(RequestError.PRECONDITION_FAILED);
+            case DELETED_MEANWHILE -> new RequestException(RequestError.CONDITIONAL_REQUEST_CONFLICT);
             case SOURCE_CHANGED -> new RequestException(RequestError.OPERATION_ABORTED);
             case INVALID_PART -> new RequestException(RequestError.INVALID_PART);
             case INVALID_PART_ORDER -> new RequestException(RequestError.INVALID_PART_ORDER);

@@ -288,6 +288,23 @@ class CompleteMultipartUploadIT {
     }
 
     @Test
+    void whatWasDeletedSinceIsAConflictWithoutVersionsToo() {
+        // This checksum is stored only once the bucket's group has the version that the conflict needs.
+        store.s3()
+                .putObject(
+                        object -> object.bucket(bucket).key("k").checksumAlgorithm(ChecksumAlgorithm.SHA512),
+                        RequestBody.fromString("first"));
+        String upload = Multipart.create(store, bucket, "k");
+        String document = Multipart.document(parts("k", upload, bytes(10, 1)));
+        store.s3().deleteObject(object -> object.bucket(bucket).key("k"));
+        assertRefused(409, "ConditionalRequestConflict", complete("k", upload, document, "If-None-Match", "*"));
+
+        String later = Multipart.create(store, bucket, "k");
+        String again = Multipart.document(parts("k", later, bytes(10, 1)));
+        assertThat(complete("k", later, again, "If-None-Match", "*").status()).isEqualTo(200);
+    }
+
+    @Test
     void whatWasDeletedSinceIsAConflict() {
         String versioned = store.newBucket();
         store.s3()

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.cluster.ClusterCommand.RaiseClusterVersion;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import java.util.Arrays;
 import java.util.List;
@@ -25,8 +26,11 @@ public final class InUseFrom {
     static final Map<Class<?>, Integer> COMMANDS = Map.of(RaiseClusterVersion.class, 2, RaiseGroupVersion.class, 2);
 
     /** By the fields' full names in protobuf, such as {@code coffer.metadata.PutObject.key}. */
-    static final Map<String, Integer> FIELDS =
-            Map.of("coffer.metadata.VersionLock.released", VersionLock.RELEASED_SINCE);
+    static final Map<String, Integer> FIELDS = Map.of(
+            "coffer.metadata.VersionLock.released",
+            VersionLock.RELEASED_SINCE,
+            "coffer.metadata.rows.UploadRow.replaces_object",
+            Upload.REPLACES_OBJECT_SINCE);
 
     /** By the values of enumerations. */
     static final Map<EnumValueDescriptor, Integer> VALUES = Arrays.stream(ChecksumAlgorithm.values())

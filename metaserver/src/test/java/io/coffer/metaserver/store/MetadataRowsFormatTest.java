@@ -353,8 +353,14 @@ class MetadataRowsFormatTest {
                                 ChecksumAlgorithm.CRC64NVME,
                                 StoredChecksum.Type.FULL_OBJECT,
                                 2,
-                                10_485_760),
+                                10_485_760,
+                                false),
                         "090100ceeeb540060010959aef3a1a150a130a0c636f6e74656e742d747970651203612f622003280130023880808005"),
+                new Golden<>(
+                        "upload that replaces an object",
+                        UploadRows.UPLOADS,
+                        new StoredUpload(SEQUENCE, OWNER, OWNER, ObjectAttributes.EMPTY, null, null, 0, 0, true),
+                        "090100ceeeb540060010959aef3a4801"),
                 new Golden<>(
                         "upload for somebody else",
                         UploadRows.UPLOADS,
@@ -366,7 +372,8 @@ class MetadataRowsFormatTest {
                                 ChecksumAlgorithm.CRC64NVME,
                                 StoredChecksum.Type.FULL_OBJECT,
                                 2,
-                                10_485_760),
+                                10_485_760,
+                                false),
                         "090100ceeeb540060010959aef3a1a150a130a0c636f6e74656e742d747970651203612f6220032801300238808080054001"),
                 new Golden<>(
                         "part",

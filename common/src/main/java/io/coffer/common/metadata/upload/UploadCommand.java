@@ -108,7 +108,7 @@ public sealed interface UploadCommand<R extends Reply> extends BucketGroupComman
     /**
      * Assembles the named parts into a version: ETag and checksum are computed from the parts'. Parts not named are discarded.
      * Repeating it after success answers the same. NO_SUCH_UPLOAD, INVALID_PART (detail: the number), INVALID_PART_ORDER,
-     * ENTITY_TOO_SMALL, CHECKSUM_MISMATCH, SIZE_MISMATCH, PRECONDITION_FAILED.
+     * ENTITY_TOO_SMALL, CHECKSUM_MISMATCH, SIZE_MISMATCH, PRECONDITION_FAILED, DELETED_MEANWHILE.
      *
      * @param expectedSize the client's {@code x-amz-mp-object-size}; -1 for none
      * @param expectedChecksum the client's checksum of the whole; null for none

@@ -6,6 +6,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.UploadCommand.CompleteUpload;
 import io.coffer.metaserver.state.Limits;
@@ -43,6 +44,11 @@ final class CompletionRules {
         checkOrder(c.parts());
         KeyVersions versions = new KeyVersions(scope, c.key());
         Conditions.check(c.condition(), versions.current());
+        if (upload.replacesObject()
+                && versions.current() == null
+                && !c.condition().equals(WriteCondition.NONE)) {
+            throw new RefusedException(Refusal.DELETED_MEANWHILE);
+        }
         PartDigest digest = assemble(scope, c, upload);
         PartLayout layout = digest.layout();
         if (layout.size() > Limits.MAX_OBJECT_BYTES) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param initiator who began it
  * @param parts how many it has
  * @param bytes of them
+ * @param replacesObject whether its key had an object when it was created; always false before {@link Upload#REPLACES_OBJECT_SINCE}
  */
 public record StoredUpload(
         long sequence,
@@ -28,10 +29,20 @@ public record StoredUpload(
         @Nullable ChecksumAlgorithm checksumAlgorithm,
         StoredChecksum.@Nullable Type checksumType,
         int parts,
-        long bytes) {
+        long bytes,
+        boolean replacesObject) {
+
     public StoredUpload withParts(int newParts, long newBytes) {
         return new StoredUpload(
-                sequence, owner, initiator, attributes, checksumAlgorithm, checksumType, newParts, newBytes);
+                sequence,
+                owner,
+                initiator,
+                attributes,
+                checksumAlgorithm,
+                checksumType,
+                newParts,
+                newBytes,
+                replacesObject);
     }
 
     /** As reads see it. Its initiation is its id's birth, by which uploads of a key are listed. */
@@ -46,7 +57,8 @@ public record StoredUpload(
                 .setChecksumAlgorithm(StoredChecksum.algorithmToMessage(checksumAlgorithm))
                 .setChecksumType(StoredChecksum.Type.toMessage(checksumType))
                 .setParts(parts)
-                .setBytes(bytes);
+                .setBytes(bytes)
+                .setReplacesObject(replacesObject);
         if (!attributes.equals(ObjectAttributes.EMPTY)) {
             row.setAttributes(attributes.toMessage().toByteString());
         }
@@ -65,6 +77,7 @@ public record StoredUpload(
                 StoredChecksum.algorithmFromMessage(row.getChecksumAlgorithm()),
                 StoredChecksum.Type.fromMessage(row.getChecksumType()),
                 row.getParts(),
-                row.getBytes());
+                row.getBytes(),
+                row.getReplacesObject());
     }
 }

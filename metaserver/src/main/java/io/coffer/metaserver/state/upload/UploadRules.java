@@ -6,6 +6,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.upload.PartReply;
+import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.upload.UploadCommand.AbortUpload;
 import io.coffer.common.metadata.upload.UploadCommand.CreateUpload;
@@ -13,6 +14,7 @@ import io.coffer.common.metadata.upload.UploadCommand.PutPart;
 import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.Scope;
+import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.ReclaimQueue;
@@ -20,6 +22,7 @@ import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.state.content.StoredPart;
 import io.coffer.metaserver.state.object.ContentRules;
+import io.coffer.metaserver.state.object.KeyVersions;
 import io.coffer.metaserver.state.object.LockRules;
 import io.coffer.metaserver.state.object.ObjectRules;
 import io.coffer.metaserver.store.Keys;
@@ -55,8 +58,18 @@ public final class UploadRules {
                 || tx.get(ContentRows.ASSEMBLIES, ContentRows.assembly(c.upload())) != null) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "the upload exists");
         }
+        boolean replacesObject = ClusterVersionRules.hasReached(tx, Upload.REPLACES_OBJECT_SINCE)
+                && new KeyVersions(scope, c.key()).current() != null;
         StoredUpload upload = new StoredUpload(
-                stamp.tick(), c.owner(), c.initiator(), c.attributes(), c.checksumAlgorithm(), c.checksumType(), 0, 0);
+                stamp.tick(),
+                c.owner(),
+                c.initiator(),
+                c.attributes(),
+                c.checksumAlgorithm(),
+                c.checksumType(),
+                0,
+                0,
+                replacesObject);
         tx.put(UploadRows.UPLOADS, row, upload);
         scope.count(usage -> usage.plusUploads(1, 0));
         return Reply.DONE;

@@ -44,7 +44,8 @@ class PartDigestTest {
                 algorithm,
                 StoredChecksum.Type.FULL_OBJECT,
                 0,
-                0);
+                0,
+                false);
     }
 
     static StoredPart part(ChecksumAlgorithm algorithm, long size, byte[] checksum) {

@@ -14,6 +14,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -458,5 +459,27 @@ class UploadRulesTest {
         assertThat(read.version().parts()).isEqualTo(1);
         group.releaseAll();
         assertThat(group.due()).isEmpty();
+    }
+
+    @Test
+    void aConditionalCompletionConflictsWithADeletionFromVersion2On() throws RefusedException {
+        WriteCondition absent = new WriteCondition(List.of(), List.of("*"));
+        beginOverAnObjectAndDeleteIt();
+        assertThat(group.tell(complete(names(1), -1, null, absent)).size()).isEqualTo(10);
+
+        group.tell(new RaiseGroupVersion(2));
+        beginOverAnObjectAndDeleteIt();
+        refused(complete(names(1), -1, null, absent), Refusal.DELETED_MEANWHILE, "");
+        assertThat(group.tell(complete(names(1))).size())
+                .as("without a condition")
+                .isEqualTo(10);
+    }
+
+    private void beginOverAnObjectAndDeleteIt() throws RefusedException {
+        group.tell(TestGroup.put("k", "first"));
+        upload = group.upload();
+        create(null, null);
+        part(1, 10);
+        group.tell(TestGroup.delete("k", null, Versioning.UNVERSIONED));
     }
 }

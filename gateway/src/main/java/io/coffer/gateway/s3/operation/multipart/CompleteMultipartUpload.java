@@ -247,8 +247,8 @@ public final class CompleteMultipartUpload implements Operation {
     }
 
     /**
-     * A condition is about the whole time of the upload: who overwrote or deleted what the client meant to replace would otherwise be overruled. Of
-     * a deletion only a delete marker tells; where there are no versions, an upload goes on as if there had never been an object.
+     * A condition covers the whole time of the upload, so a version or delete marker that is newer than the upload is a conflict. An object that was
+     * deleted without leaving a marker is noticed by the metaserver.
      */
     private void checkUndisturbed(Assembly assembly) throws RequestException {
         Upload upload = assembly.upload();
@@ -271,10 +271,14 @@ public final class CompleteMultipartUpload implements Operation {
                 ? assembly.condition().ifMatch().isEmpty()
                 : assembly.condition().ifMatch().contains(current.etag());
         if (holds && current.modifiedMillis() > upload.initiatedMillis()) {
-            throw new RequestException(RequestError.CONDITIONAL_REQUEST_CONFLICT)
-                    .with("Condition", WriteConditions.named(assembly.condition()))
-                    .with("Key", key);
+            throw conflict(assembly);
         }
+    }
+
+    private static RequestException conflict(Assembly assembly) {
+        return new RequestException(RequestError.CONDITIONAL_REQUEST_CONFLICT)
+                .with("Condition", WriteConditions.named(assembly.condition()))
+                .with("Key", assembly.request().key());
     }
 
     private boolean isThere(Assembly assembly, VersionId version) throws RequestException {
@@ -298,6 +302,7 @@ public final class CompleteMultipartUpload implements Operation {
         String id = assembly.id().toString();
         return switch (e.refusal()) {
             case PRECONDITION_FAILED -> WriteConditions.failed(assembly.condition());
+            case DELETED_MEANWHILE -> conflict(assembly);
             case INVALID_PART -> {
                 RequestException error = Refusals.toS3(e).with("UploadId", id);
                 yield assembly.parts()
