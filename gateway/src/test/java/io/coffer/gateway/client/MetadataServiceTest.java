@@ -19,6 +19,7 @@ import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.time.WallClock;
@@ -99,6 +100,20 @@ class MetadataServiceTest {
         } catch (RequestException e) {
             throw new AssertionError(e);
         }
+    }
+
+    @Test
+    void aBucketGroupIsGivenTimeToReachTheClustersVersion() throws Exception {
+        client.intercept(Interceptor.failing(new RefusedException(Refusal.VERSION_TOO_LOW))
+                .times(3));
+        assertThatThrownBy(() -> service.tell(new ClusterCommand.RaiseClusterVersion(2)))
+                .isInstanceOf(RefusedException.class);
+        assertThat(service.repeats())
+                .as("of the system group, whose refusal is for the operator")
+                .isZero();
+
+        service.tell(new GroupId(1), new RaiseGroupVersion(2));
+        assertThat(service.repeats()).isEqualTo(2);
     }
 
     @Test

@@ -41,6 +41,18 @@ class SystemdUnitsIT {
     }
 
     @Test
+    void anEarlyStopIsCleanCrashReportsAreKeptAndDisksAreWaitedFor() throws Exception {
+        Path units = Checkout.directory().resolve("deploy/src/main/package/systemd");
+        for (String role : List.of("server", "gateway", "metaserver", "dataserver")) {
+            assertThat(Files.readAllLines(units.resolve("coffer-" + role + ".service")))
+                    .contains("SuccessExitStatus=143", "WorkingDirectory=/var/lib/coffer", "StateDirectory=coffer");
+        }
+        for (String role : List.of("server", "dataserver")) {
+            assertThat(units.resolve("coffer-" + role + ".service")).content().contains("\nAfter=disks-1.mount ");
+        }
+    }
+
+    @Test
     void systemdTakesTheUnits() throws Exception {
         boolean there = Files.isExecutable(ANALYZE);
         if (!there) {
