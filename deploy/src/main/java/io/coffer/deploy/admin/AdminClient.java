@@ -3,7 +3,7 @@ package io.coffer.deploy.admin;
 import io.coffer.gateway.admin.AdminService;
 import io.coffer.gateway.auth.RequestSigner;
 import io.coffer.gateway.auth.Secret;
-import io.coffer.gateway.auth.UriEncoding;
+import io.coffer.gateway.header.UriEncoding;
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.QueryParameters;

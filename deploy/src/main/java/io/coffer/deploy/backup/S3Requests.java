@@ -2,7 +2,7 @@ package io.coffer.deploy.backup;
 
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.gateway.auth.RequestSigner;
-import io.coffer.gateway.auth.UriEncoding;
+import io.coffer.gateway.header.UriEncoding;
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.QueryParameters;

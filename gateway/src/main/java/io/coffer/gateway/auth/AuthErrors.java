@@ -49,9 +49,7 @@ final class AuthErrors {
     }
 
     static RequestException invalidArgument(String message, String name, String value) {
-        return new RequestException(RequestError.INVALID_ARGUMENT, message)
-                .with("ArgumentName", name)
-                .with("ArgumentValue", echo(value));
+        return RequestException.invalidArgument(message, name, echo(value));
     }
 
     static RequestException denied(String message) {

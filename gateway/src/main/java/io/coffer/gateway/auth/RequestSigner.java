@@ -1,5 +1,6 @@
 package io.coffer.gateway.auth;
 
+import io.coffer.gateway.header.UriEncoding;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.QueryParameters;
 import io.coffer.gateway.request.Request;

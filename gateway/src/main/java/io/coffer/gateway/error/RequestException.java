@@ -3,6 +3,7 @@ package io.coffer.gateway.error;
 import io.coffer.gateway.http.Headers;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A request is refused with a defined error, which becomes a document where the request came in. Carries no stack trace. */
 public final class RequestException extends Exception {
@@ -39,6 +40,15 @@ public final class RequestException extends Exception {
         this.headers = headers;
     }
 
+    /** InvalidArgument, naming the header, parameter or field; see {@link #withArgument}. */
+    public static RequestException invalidArgument(String message, String name, @Nullable String value) {
+        return new RequestException(RequestError.INVALID_ARGUMENT, message).withArgument(name, value);
+    }
+
+    public static RequestException invalidUri(String uri) {
+        return new RequestException(RequestError.INVALID_URI).with("URI", uri);
+    }
+
     public RequestError error() {
         return error;
     }
@@ -66,6 +76,12 @@ public final class RequestException extends Exception {
         Map<String, String> more = new LinkedHashMap<>(details);
         more.put(element, value);
         return new RequestException(error, String.valueOf(getMessage()), more, headers, why);
+    }
+
+    /** The same with the name of the argument that was refused, and with its value unless that is null. */
+    public RequestException withArgument(String name, @Nullable String value) {
+        RequestException named = with("ArgumentName", name);
+        return value == null ? named : named.with("ArgumentValue", value);
     }
 
     /** The same with one more response header. */

@@ -18,8 +18,7 @@ public final class FormErrors {
 
     static RequestException numberOfFiles(int files) {
         return new RequestException(RequestError.INCORRECT_NUMBER_OF_FILES)
-                .with("ArgumentName", FormFields.FILE)
-                .with("ArgumentValue", Integer.toString(files));
+                .withArgument(FormFields.FILE, Integer.toString(files));
     }
 
     static RequestException fieldsTooLarge() {
@@ -29,17 +28,11 @@ public final class FormErrors {
 
     /** A field that has to be there, by the name that Amazon gives it. */
     public static RequestException missing(String field) {
-        return invalidField(
+        return RequestException.invalidArgument(
                 "Bucket POST must contain a field named '" + field
                         + "'.  If it is specified, please check the order of the fields.",
                 field,
                 "");
-    }
-
-    static RequestException invalidField(String message, String name, String value) {
-        return new RequestException(RequestError.INVALID_ARGUMENT, message)
-                .with("ArgumentName", name)
-                .with("ArgumentValue", value);
     }
 
     /** The policy can't be understood. */

@@ -64,7 +64,7 @@ final class FormHeaders {
                     : field.getValue();
             check(name, value);
             if (object.putIfAbsent(name, bytes(value)) != null) {
-                throw FormErrors.invalidField("The form says it twice.", field.getKey(), field.getValue());
+                throw RequestException.invalidArgument("The form says it twice.", field.getKey(), field.getValue());
             }
         }
         Headers.Builder headers = new Headers.Builder();
@@ -102,7 +102,7 @@ final class FormHeaders {
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);
             if ((c < '0' || c > '9') && (c < 'a' || c > 'z') && TOKEN_SPECIALS.indexOf(c) < 0) {
-                throw FormErrors.invalidField("A field has a name that no header can have.", name, value);
+                throw RequestException.invalidArgument("A field has a name that no header can have.", name, value);
             }
         }
         if (name.startsWith(METADATA)) {
@@ -111,7 +111,7 @@ final class FormHeaders {
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);
             if (c < ' ' && c != '\t' || c == '\u007f') {
-                throw FormErrors.invalidField("A field has a value that no header can have.", name, value);
+                throw RequestException.invalidArgument("A field has a value that no header can have.", name, value);
             }
         }
     }

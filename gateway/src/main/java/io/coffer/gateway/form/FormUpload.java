@@ -47,7 +47,7 @@ public final class FormUpload {
             throw FormErrors.missing(FormFields.KEY);
         }
         if (key.isEmpty()) {
-            throw FormErrors.invalidField("User key must have a length greater than 0.", FormFields.KEY, "");
+            throw RequestException.invalidArgument("User key must have a length greater than 0.", FormFields.KEY, "");
         }
         return key;
     }

@@ -1,7 +1,6 @@
 package io.coffer.gateway.header;
 
 import io.coffer.common.metadata.object.VersionSelector;
-import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +28,7 @@ public record CopySource(
                 throw VersionIds.empty();
             }
         }
-        String decoded = Percent.decode(path).orElseThrow(() -> invalid("Invalid copy source encoding", header));
+        String decoded = UriEncoding.decode(path).orElseThrow(() -> invalid("Invalid copy source encoding", header));
         int start = decoded.startsWith("/") ? 1 : 0;
         int slash = decoded.indexOf('/', start);
         String bucket = slash < 0 ? decoded.substring(start) : decoded.substring(start, slash);
@@ -60,9 +59,7 @@ public record CopySource(
     }
 
     private static RequestException invalid(String message, String value) {
-        return new RequestException(RequestError.INVALID_ARGUMENT, message)
-                .with("ArgumentName", HEADER)
-                .with("ArgumentValue", value);
+        return RequestException.invalidArgument(message, HEADER, value);
     }
 
     /**
@@ -79,12 +76,11 @@ public record CopySource(
                     && last != Long.MAX_VALUE) {
                 return new Range(first, last);
             }
-            throw new RequestException(
-                            RequestError.INVALID_ARGUMENT,
-                            "The x-amz-copy-source-range value must be of the form bytes=first-last where first and last are the"
-                                    + " zero-based offsets of the first and last bytes to copy")
-                    .with("ArgumentName", RANGE_HEADER)
-                    .with("ArgumentValue", header);
+            throw RequestException.invalidArgument(
+                    "The x-amz-copy-source-range value must be of the form bytes=first-last where first and last are the"
+                            + " zero-based offsets of the first and last bytes to copy",
+                    RANGE_HEADER,
+                    header);
         }
 
         public long length() {

@@ -66,8 +66,7 @@ public final class CustomerKey {
         }
         if (!algorithm.equals(ALGORITHM)) {
             throw new RequestException(RequestError.INVALID_ENCRYPTION_ALGORITHM)
-                    .with("ArgumentName", place.algorithm)
-                    .with("ArgumentValue", algorithm);
+                    .withArgument(place.algorithm, algorithm);
         }
         if (key == null) {
             throw invalid(SUBJECT + "provide an appropriate secret key.", place.key, null);
@@ -98,9 +97,7 @@ public final class CustomerKey {
     }
 
     private static RequestException invalid(String message, String header, @Nullable String value) {
-        return new RequestException(RequestError.INVALID_ARGUMENT, message)
-                .with("ArgumentName", header)
-                .with("ArgumentValue", String.valueOf(value));
+        return RequestException.invalidArgument(message, header, String.valueOf(value));
     }
 
     public byte[] bytes() {

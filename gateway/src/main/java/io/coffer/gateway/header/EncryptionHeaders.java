@@ -66,7 +66,7 @@ public final class EncryptionHeaders {
         CustomerKey customers = CustomerKey.parse(headers, CustomerKey.Place.TARGET, mayTravel);
         if (customers != null) {
             if (method != null || key != null) {
-                throw invalid(
+                throw RequestException.invalidArgument(
                         "Server Side Encryption with Customer provided key is incompatible with the encryption method"
                                 + " specified",
                         METHOD,
@@ -95,14 +95,16 @@ public final class EncryptionHeaders {
                 refuseManagedOnly(key, context, method);
                 yield NOTHING;
             }
-            default -> throw invalid("The encryption method specified is not supported", METHOD, method);
+            default ->
+                throw RequestException.invalidArgument(
+                        "The encryption method specified is not supported", METHOD, method);
         };
     }
 
     private static void refuseManagedOnly(@Nullable String key, @Nullable String context, @Nullable String method)
             throws RequestException {
         if (key != null || context != null) {
-            throw invalid(
+            throw RequestException.invalidArgument(
                     "Server Side Encryption with AWS KMS managed key requires HTTP header x-amz-server-side-encryption :"
                             + " aws:kms",
                     METHOD,
@@ -116,7 +118,9 @@ public final class EncryptionHeaders {
             case null -> null;
             case "true" -> true;
             case "false" -> false;
-            default -> throw invalid("Invalid value for " + BUCKET_KEY, BUCKET_KEY, String.valueOf(value));
+            default ->
+                throw RequestException.invalidArgument(
+                        "Invalid value for " + BUCKET_KEY, BUCKET_KEY, String.valueOf(value));
         };
     }
 
@@ -124,7 +128,8 @@ public final class EncryptionHeaders {
     public static void refuseMethod(Headers headers) throws RequestException {
         String method = headers.first(METHOD);
         if (method != null) {
-            throw invalid("x-amz-server-side-encryption header is not supported for this operation.", METHOD, method);
+            throw RequestException.invalidArgument(
+                    "x-amz-server-side-encryption header is not supported for this operation.", METHOD, method);
         }
     }
 
@@ -144,11 +149,5 @@ public final class EncryptionHeaders {
             }
             case CUSTOMER_KEY -> {}
         }
-    }
-
-    private static RequestException invalid(String message, String header, String value) {
-        return new RequestException(RequestError.INVALID_ARGUMENT, message)
-                .with("ArgumentName", header)
-                .with("ArgumentValue", value);
     }
 }

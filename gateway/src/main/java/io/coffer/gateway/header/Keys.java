@@ -51,9 +51,4 @@ public final class Keys {
         }
         return false;
     }
-
-    /** Text as one component of a URL. */
-    public static String urlComponent(String text) {
-        return Percent.encodePath(text).replace("/", "%2F");
-    }
 }

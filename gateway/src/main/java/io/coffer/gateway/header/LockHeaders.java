@@ -2,14 +2,12 @@ package io.coffer.gateway.header;
 
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.object.VersionLock;
-import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** The headers by which a write locks its version, and by which a read tells of the lock. */
 public final class LockHeaders {
@@ -31,14 +29,16 @@ public final class LockHeaders {
             return VersionLock.NONE;
         }
         if ((mode == null) != (until == null)) {
-            throw invalid(mode == null ? UNTIL : MODE, null, UNTIL + " and " + MODE + " must both be supplied");
+            throw RequestException.invalidArgument(
+                    UNTIL + " and " + MODE + " must both be supplied", mode == null ? UNTIL : MODE, null);
         }
         VersionLock lock = VersionLock.NONE.withHold(hold != null && isOn(hold));
         return mode == null || until == null ? lock : lock.withRetention(mode(mode), time(until));
     }
 
     private static RetentionMode mode(String text) throws RequestException {
-        return modeOf(text).orElseThrow(() -> invalid(MODE, text, "Unknown wormMode directive."));
+        return modeOf(text)
+                .orElseThrow(() -> RequestException.invalidArgument("Unknown wormMode directive.", MODE, text));
     }
 
     /** As headers and documents spell it. */
@@ -52,7 +52,8 @@ public final class LockHeaders {
 
     private static long time(String text) throws RequestException {
         return timeOf(text)
-                .orElseThrow(() -> invalid(UNTIL, text, "The retain until date must be provided in ISO 8601 format"));
+                .orElseThrow(() -> RequestException.invalidArgument(
+                        "The retain until date must be provided in ISO 8601 format", UNTIL, text));
     }
 
     /** Milliseconds since 1970; empty for what is no date, or one that nobody could ever write down. */
@@ -71,14 +72,8 @@ public final class LockHeaders {
         return switch (text) {
             case "ON" -> true;
             case "OFF" -> false;
-            default -> throw invalid(HOLD, text, "Legal Hold must be either of 'ON' or 'OFF'");
+            default -> throw RequestException.invalidArgument("Legal Hold must be either of 'ON' or 'OFF'", HOLD, text);
         };
-    }
-
-    private static RequestException invalid(String header, @Nullable String value, String message) {
-        RequestException error =
-                new RequestException(RequestError.INVALID_ARGUMENT, message).with("ArgumentName", header);
-        return value == null ? error : error.with("ArgumentValue", value);
     }
 
     /** Tells a reader of the lock. */

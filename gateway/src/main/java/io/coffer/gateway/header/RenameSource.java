@@ -1,6 +1,5 @@
 package io.coffer.gateway.header;
 
-import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +14,8 @@ public final class RenameSource {
         if (header == null || header.isEmpty()) {
             throw invalid("You must specify the source of the rename", "");
         }
-        String decoded = Percent.decode(header).orElseThrow(() -> invalid("Invalid rename source encoding", header));
+        String decoded =
+                UriEncoding.decode(header).orElseThrow(() -> invalid("Invalid rename source encoding", header));
         String key = decoded;
         if (header.startsWith("/")) {
             String prefix = "/" + bucket + "/";
@@ -32,8 +32,6 @@ public final class RenameSource {
     }
 
     private static RequestException invalid(String message, String value) {
-        return new RequestException(RequestError.INVALID_ARGUMENT, message)
-                .with("ArgumentName", HEADER)
-                .with("ArgumentValue", value);
+        return RequestException.invalidArgument(message, HEADER, value);
     }
 }

@@ -38,10 +38,8 @@ public final class ResponseOverrides {
                         "Request specific response headers cannot be used for anonymous GET requests.");
             }
             if (!isHeaderValue(value)) {
-                throw new RequestException(
-                                RequestError.INVALID_ARGUMENT, "Header value cannot be represented using ISO-8859-1.")
-                        .with("ArgumentName", name.getKey())
-                        .with("ArgumentValue", value);
+                throw RequestException.invalidArgument(
+                        "Header value cannot be represented using ISO-8859-1.", name.getKey(), value);
             }
             overrides.put(name.getValue(), value);
         }

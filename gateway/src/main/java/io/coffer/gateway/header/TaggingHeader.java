@@ -1,6 +1,5 @@
 package io.coffer.gateway.header;
 
-import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import java.util.ArrayList;
@@ -41,20 +40,19 @@ public final class TaggingHeader {
     /** The value that means these tags. */
     public static String format(TagSet tags) {
         return tags.tags().entrySet().stream()
-                .map(tag -> Percent.encodePath(tag.getKey()) + '=' + Percent.encodePath(tag.getValue()))
+                .map(tag -> UriEncoding.path(tag.getKey()) + '=' + UriEncoding.path(tag.getValue()))
                 .collect(Collectors.joining("&"));
     }
 
     private static String decode(String encoded, String whole) throws RequestException {
-        return Percent.decode(encoded).orElseThrow(() -> malformed(whole));
+        return UriEncoding.decode(encoded).orElseThrow(() -> malformed(whole));
     }
 
     private static RequestException malformed(String text) {
-        return new RequestException(
-                        RequestError.INVALID_ARGUMENT,
-                        "The header 'x-amz-tagging' shall be encoded as UTF-8 then URLEncoded URL query parameters without"
-                                + " tag name duplicates.")
-                .with("ArgumentName", HEADER)
-                .with("ArgumentValue", text);
+        return RequestException.invalidArgument(
+                "The header 'x-amz-tagging' shall be encoded as UTF-8 then URLEncoded URL query parameters without"
+                        + " tag name duplicates.",
+                HEADER,
+                text);
     }
 }

@@ -62,7 +62,7 @@ public final class UserMetadata {
     /** Header values are bytes, one to a character. */
     private static String rawText(String value) {
         byte[] bytes = value.getBytes(StandardCharsets.ISO_8859_1);
-        return Percent.utf8(ByteBuffer.wrap(bytes)).orElse(value);
+        return UriEncoding.utf8(ByteBuffer.wrap(bytes)).orElse(value);
     }
 
     private static String encode(String value) {

@@ -4,7 +4,6 @@ import io.coffer.common.id.VersionId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.VersionSelector;
-import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +32,7 @@ public final class VersionIds {
     /** What a request that makes a version may not name: InvalidArgument unless {@code text} is null. */
     public static void refuse(@Nullable String text) throws RequestException {
         if (text != null) {
-            throw new RequestException(RequestError.INVALID_ARGUMENT, "This operation does not accept a version-id.")
-                    .with("ArgumentName", PARAMETER)
-                    .with("ArgumentValue", text);
+            throw RequestException.invalidArgument("This operation does not accept a version-id.", PARAMETER, text);
         }
     }
 
@@ -47,9 +44,7 @@ public final class VersionIds {
         try {
             return new VersionSelector.Exact(VersionId.parse(text));
         } catch (IllegalArgumentException e) {
-            throw new RequestException(RequestError.INVALID_ARGUMENT, "Invalid version id specified")
-                    .with("ArgumentName", PARAMETER)
-                    .with("ArgumentValue", text);
+            throw RequestException.invalidArgument("Invalid version id specified", PARAMETER, text);
         }
     }
 
@@ -81,8 +76,6 @@ public final class VersionIds {
     }
 
     static RequestException empty() {
-        return new RequestException(RequestError.INVALID_ARGUMENT, "Version id cannot be the empty string")
-                .with("ArgumentName", PARAMETER)
-                .with("ArgumentValue", "");
+        return RequestException.invalidArgument("Version id cannot be the empty string", PARAMETER, "");
     }
 }

@@ -1,6 +1,5 @@
 package io.coffer.gateway.kms;
 
-import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -53,11 +52,10 @@ public final class EncryptionContext {
     }
 
     private static RequestException invalid(String header) {
-        return new RequestException(
-                        RequestError.INVALID_ARGUMENT,
-                        "The header '" + HEADER
-                                + "' shall be Base64-encoded UTF-8 string holding JSON which represents a string-string map")
-                .with("ArgumentName", HEADER)
-                .with("ArgumentValue", header);
+        return RequestException.invalidArgument(
+                "The header '" + HEADER
+                        + "' shall be Base64-encoded UTF-8 string holding JSON which represents a string-string map",
+                HEADER,
+                header);
     }
 }

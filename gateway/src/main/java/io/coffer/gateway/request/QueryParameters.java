@@ -1,6 +1,7 @@
 package io.coffer.gateway.request;
 
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.header.UriEncoding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +33,7 @@ public final class QueryParameters {
             int end = ampersand < 0 ? target.length() : ampersand;
             if (end > at) {
                 if (parameters.size() == MAX_PARAMETERS) {
-                    throw PercentDecoding.invalid(target);
+                    throw RequestException.invalidUri(target);
                 }
                 parameters.add(parameter(target, at, end));
             }
@@ -44,10 +45,13 @@ public final class QueryParameters {
     private static Parameter parameter(String target, int from, int to) throws RequestException {
         int equals = target.indexOf('=', from);
         if (equals < 0 || equals >= to) {
-            return new Parameter(PercentDecoding.component(target, from, to), "");
+            return new Parameter(decode(target, from, to), "");
         }
-        return new Parameter(
-                PercentDecoding.component(target, from, equals), PercentDecoding.component(target, equals + 1, to));
+        return new Parameter(decode(target, from, equals), decode(target, equals + 1, to));
+    }
+
+    private static String decode(String target, int from, int to) throws RequestException {
+        return UriEncoding.decode(target.substring(from, to)).orElseThrow(() -> RequestException.invalidUri(target));
     }
 
     /** The first value of that name, or null when the parameter is absent. */

@@ -3,7 +3,7 @@ package io.coffer.gateway.request;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
-import io.coffer.gateway.header.Keys;
+import io.coffer.gateway.header.UriEncoding;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.http.Peer;
 import io.coffer.gateway.payload.ObjectBody;
@@ -80,12 +80,13 @@ public final class Request {
     public static Request parse(String method, String target, Headers headers, @Nullable String hostBucket)
             throws RequestException {
         if (!target.startsWith("/")) {
-            throw PercentDecoding.invalid(target);
+            throw RequestException.invalidUri(target);
         }
         int question = target.indexOf('?');
         String rawPath = question < 0 ? target : target.substring(0, question);
         QueryParameters query = question < 0 ? QueryParameters.EMPTY : QueryParameters.parse(target, question + 1);
-        return new Request(method, PercentDecoding.path(rawPath), rawPath, query, headers, hostBucket);
+        String path = UriEncoding.decode(rawPath).orElseThrow(() -> RequestException.invalidUri(rawPath));
+        return new Request(method, path, rawPath, query, headers, hostBucket);
     }
 
     /** Returns a request with other parameters, which has to be authenticated anew. */
@@ -230,7 +231,7 @@ public final class Request {
     public String location() {
         int authority = host().indexOf("//") + 2;
         boolean virtualHost = host().startsWith(bucket() + ".", authority);
-        return host() + (virtualHost ? "" : "/" + bucket()) + "/" + Keys.urlComponent(key());
+        return host() + (virtualHost ? "" : "/" + bucket()) + "/" + UriEncoding.component(key());
     }
 
     // Known after authorisation

@@ -8,14 +8,13 @@ import io.coffer.gateway.payload.ObjectBodies;
 import io.coffer.gateway.payload.ObjectBody;
 import io.coffer.gateway.payload.PayloadCheck;
 import io.coffer.gateway.request.Request;
+import io.coffer.gateway.s3.operation.Limits;
 import io.coffer.gateway.s3.operation.OperationSpec.BodyPolicy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** What a request's body may be, checked before any of it is read where the head tells. Thread-safe. */
 final class BodyPolicies {
-    /** Bytes of one PutObject or UploadPart: Amazon's 5 GiB. */
-    static final long MAX_DATA_BYTES = 5L << 30;
 
     /** What a body may have that nobody asked for; it is read only to verify its signature. */
     static final long MAX_IGNORED_BYTES = 64L << 10;
@@ -45,11 +44,7 @@ final class BodyPolicies {
                 if (opened.length() < 0 || !announced) {
                     throw new RequestException(RequestError.MISSING_CONTENT_LENGTH);
                 }
-                if (opened.length() > MAX_DATA_BYTES) {
-                    throw new RequestException(RequestError.ENTITY_TOO_LARGE)
-                            .with("ProposedSize", Long.toString(opened.length()))
-                            .with("MaxSizeAllowed", Long.toString(MAX_DATA_BYTES));
-                }
+                Limits.checkPutSize(opened.length());
             }
             case BodyPolicy.Document(int maxBytes) -> {
                 requireAtMost(opened.length(), maxBytes);

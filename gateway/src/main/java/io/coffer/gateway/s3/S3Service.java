@@ -11,6 +11,7 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.form.FormUpload;
 import io.coffer.gateway.header.CopySource;
+import io.coffer.gateway.header.Keys;
 import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.http.Exchange;
 import io.coffer.gateway.http.ExchangeHandler;
@@ -31,7 +32,6 @@ import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -45,9 +45,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class S3Service implements ExchangeHandler {
     private static final Logger LOG = LoggerFactory.getLogger(S3Service.class);
-
-    /** UTF-8 bytes of the longest key. */
-    private static final int MAX_KEY_BYTES = 1024;
 
     /** What Amazon once allowed for names; names outside it never were buckets, and are told so. */
     private static final int MAX_NAME_LENGTH = 255;
@@ -384,16 +381,8 @@ public final class S3Service implements ExchangeHandler {
     }
 
     private static void requirePossibleNames(Target target, OperationSpec spec) throws RequestException {
-        if (target instanceof Target.ObjectTarget(String bucket, String key)) {
-            // A UTF-16 unit is three bytes of UTF-8 at most.
-            if (key.length() > MAX_KEY_BYTES / 3) {
-                int bytes = key.getBytes(StandardCharsets.UTF_8).length;
-                if (bytes > MAX_KEY_BYTES) {
-                    throw new RequestException(RequestError.KEY_TOO_LONG)
-                            .with("Size", Integer.toString(bytes))
-                            .with("MaxSizeAllowed", Integer.toString(MAX_KEY_BYTES));
-                }
-            }
+        if (target instanceof Target.ObjectTarget(String _, String key)) {
+            Keys.check(key);
         }
         String name = target.bucketName();
         if (name != null && !spec.actions().contains(CREATE_BUCKET) && !mayBeBucketName(name)) {

@@ -68,9 +68,7 @@ public record CompleteRequest(List<Part> parts) {
             throw XmlElement.malformed();
         }
         if (number < 1) {
-            throw new RequestException(RequestError.INVALID_ARGUMENT, "PartNumber must be >= 1")
-                    .with("ArgumentName", "PartNumber")
-                    .with("ArgumentValue", Integer.toString(number));
+            throw RequestException.invalidArgument("PartNumber must be >= 1", "PartNumber", Integer.toString(number));
         }
         return number;
     }

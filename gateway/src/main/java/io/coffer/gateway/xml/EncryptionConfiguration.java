@@ -47,11 +47,11 @@ public record EncryptionConfiguration(BucketEncryption encryption) {
         Method method = byDefault == null ? null : method(byDefault.only(Set.of(ALGORITHM, KEY)));
         String key = byDefault == null ? null : byDefault.textOf(KEY);
         if (key != null && method != Method.MANAGED_KEY) {
-            throw new RequestException(
-                            RequestError.INVALID_ARGUMENT,
-                            "a KMSMasterKeyID is not applicable if the default sse algorithm is not aws:kms or"
-                                    + " aws:kms:dsse")
-                    .with("ArgumentName", DEFAULT);
+            throw RequestException.invalidArgument(
+                    "a KMSMasterKeyID is not applicable if the default sse algorithm is not aws:kms or"
+                            + " aws:kms:dsse",
+                    DEFAULT,
+                    null);
         }
         if (key != null && (key.isEmpty() || key.length() > MAX_KEY)) {
             throw XmlElement.malformed();

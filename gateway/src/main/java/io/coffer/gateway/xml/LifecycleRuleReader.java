@@ -238,9 +238,7 @@ final class LifecycleRuleReader {
             throw XmlElement.malformed();
         }
         if (!moment.toLocalTime().equals(LocalTime.MIDNIGHT)) {
-            throw new RequestException(RequestError.INVALID_ARGUMENT, "'Date' must be at midnight GMT")
-                    .with("ArgumentName", DATE)
-                    .with("ArgumentValue", text);
+            throw RequestException.invalidArgument("'Date' must be at midnight GMT", DATE, text);
         }
         return moment.toInstant().toEpochMilli();
     }

@@ -4,6 +4,7 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.gateway.header.UriEncoding;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ final class ListingXml {
 
     /** An element with a key, prefix or delimiter. */
     void name(String element, String value) {
-        xml.element(element, urlEncoded ? UrlEncoding.encode(value) : value);
+        xml.element(element, urlEncoded ? UriEncoding.listed(value) : value);
     }
 
     void nameIfPresent(String element, @Nullable String value) {

@@ -3,6 +3,7 @@ package io.coffer.gateway.auth;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.header.UriEncoding;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.http.Peer;
 import io.coffer.gateway.payload.PayloadCheck;

@@ -6,6 +6,7 @@ import static io.coffer.gateway.auth.AuthFixture.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.header.UriEncoding;
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.Identity;

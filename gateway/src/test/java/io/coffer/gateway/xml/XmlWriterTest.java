@@ -2,6 +2,7 @@ package io.coffer.gateway.xml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.gateway.header.UriEncoding;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -69,7 +70,7 @@ class XmlWriterTest {
 
     @Test
     void encodesUrlsAsAmazonDoes() {
-        assertThat(UrlEncoding.encode("plain/key-1_2.3*")).isEqualTo("plain/key-1_2.3*");
-        assertThat(UrlEncoding.encode("a b+c%d~e(f)ä\u0001")).isEqualTo("a+b%2Bc%25d%7Ee%28f%29%C3%A4%01");
+        assertThat(UriEncoding.listed("plain/key-1_2.3*")).isEqualTo("plain/key-1_2.3*");
+        assertThat(UriEncoding.listed("a b+c%d~e(f)ä\u0001")).isEqualTo("a+b%2Bc%25d%7Ee%28f%29%C3%A4%01");
     }
 }

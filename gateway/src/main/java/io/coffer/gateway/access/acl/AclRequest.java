@@ -62,7 +62,7 @@ public sealed interface AclRequest {
             throw new RequestException(
                     RequestError.INVALID_REQUEST, "Specifying both Canned ACLs and Header Grants is not allowed");
         }
-        return new Canned(CannedAcl.parse(canned).orElseThrow(() -> AclErrors.invalid("", ACL, canned)));
+        return new Canned(CannedAcl.parse(canned).orElseThrow(() -> RequestException.invalidArgument("", ACL, canned)));
     }
 
     /** Whether any header asks for a list; most requests have none, and pay for no more than a look. */

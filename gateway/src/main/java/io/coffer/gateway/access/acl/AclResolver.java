@@ -49,7 +49,7 @@ public final class AclResolver {
                         || id.equals(bucketOwner)
                         || !accounts.withCanonicalId(id).isEmpty();
                 if (!known) {
-                    throw AclErrors.invalid("Invalid id", "CanonicalUser/ID", id);
+                    throw RequestException.invalidArgument("Invalid id", "CanonicalUser/ID", id);
                 }
                 yield new Grantee.User(id);
             }
@@ -64,7 +64,7 @@ public final class AclResolver {
             case ALL_USERS -> new Grantee.AllUsers();
             case AUTHENTICATED_USERS -> new Grantee.AuthenticatedUsers();
             case LOG_DELIVERY -> new Grantee.LogDelivery();
-            default -> throw AclErrors.invalid("Invalid group uri", "Group/URI", uri);
+            default -> throw RequestException.invalidArgument("Invalid group uri", "Group/URI", uri);
         };
     }
 

@@ -66,6 +66,6 @@ final class GrantHeader {
     }
 
     private RequestException malformed() {
-        return AclErrors.invalid("Argument format not recognized", name, value);
+        return RequestException.invalidArgument("Argument format not recognized", name, value);
     }
 }

@@ -32,6 +32,7 @@ public final class ContinuationToken {
         } catch (IllegalArgumentException | CharacterCodingException e) {
             // refused below
         }
-        throw ListParameters.invalid("continuation-token", token, "The continuation token provided is incorrect");
+        throw RequestException.invalidArgument(
+                "The continuation token provided is incorrect", "continuation-token", token);
     }
 }

@@ -4,7 +4,6 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
-import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.HttpDate;
 import io.coffer.gateway.header.WriteConditions;
@@ -67,7 +66,7 @@ public final class DeleteConditions {
         } catch (NumberFormatException e) {
             // refused below
         }
-        throw ListParameters.invalid(SIZE, text, "The size must be a number of bytes");
+        throw RequestException.invalidArgument("The size must be a number of bytes", SIZE, text);
     }
 
     private static long time(@Nullable String text) throws RequestException {
@@ -76,7 +75,7 @@ public final class DeleteConditions {
         }
         OptionalLong seconds = HttpDate.parse(text);
         if (seconds.isEmpty() || seconds.getAsLong() < 0) {
-            throw ListParameters.invalid(TIME, text, "The time must be a date");
+            throw RequestException.invalidArgument("The time must be a date", TIME, text);
         }
         return seconds.getAsLong();
     }
@@ -84,10 +83,8 @@ public final class DeleteConditions {
     /** Where nothing can be locked there is nothing to bypass, and Amazon says so. */
     public static void refuseBypass(Headers headers, Bucket bucket) throws RequestException {
         if (headers.contains(BYPASS) && !bucket.settings().partition().lock().enabled()) {
-            throw new RequestException(
-                            RequestError.INVALID_ARGUMENT,
-                            BYPASS + " is only applicable to Object Lock enabled buckets.")
-                    .with("ArgumentName", BYPASS);
+            throw RequestException.invalidArgument(
+                    BYPASS + " is only applicable to Object Lock enabled buckets.", BYPASS, null);
         }
     }
 

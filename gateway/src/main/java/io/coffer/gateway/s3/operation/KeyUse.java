@@ -24,12 +24,11 @@ enum KeyUse {
             return;
         }
         if (account == null) {
-            throw new RequestException(
-                            RequestError.INVALID_ARGUMENT,
-                            "Requests specifying Server Side Encryption with AWS KMS managed keys require AWS Signature"
-                                    + " Version 4.")
-                    .with("ArgumentName", "Authorization")
-                    .with("ArgumentValue", "null");
+            throw RequestException.invalidArgument(
+                    "Requests specifying Server Side Encryption with AWS KMS managed keys require AWS Signature"
+                            + " Version 4.",
+                    "Authorization",
+                    "null");
         }
         throw new RequestException(
                 RequestError.ACCESS_DENIED,

@@ -1,5 +1,8 @@
 package io.coffer.gateway.s3.operation;
 
+import io.coffer.gateway.error.RequestError;
+import io.coffer.gateway.error.RequestException;
+
 /** Bounds of the S3 API. */
 public final class Limits {
     /** Bytes that one PutObject or UploadPart may carry: Amazon's 5 GiB. */
@@ -24,4 +27,13 @@ public final class Limits {
     public static final int MAX_BUCKETS = 10_000;
 
     private Limits() {}
+
+    /** Refuses a body that is longer than {@link #MAX_PUT_BYTES} with EntityTooLarge. */
+    public static void checkPutSize(long length) throws RequestException {
+        if (length > MAX_PUT_BYTES) {
+            throw new RequestException(RequestError.ENTITY_TOO_LARGE)
+                    .with("ProposedSize", Long.toString(length))
+                    .with("MaxSizeAllowed", Long.toString(MAX_PUT_BYTES));
+        }
+    }
 }

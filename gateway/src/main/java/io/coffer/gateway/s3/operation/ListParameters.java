@@ -1,6 +1,5 @@
 package io.coffer.gateway.s3.operation;
 
-import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.request.Request;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,8 @@ public final class ListParameters {
             return false;
         }
         if (!encoding.equals("url")) {
-            throw invalid("encoding-type", encoding, "Invalid Encoding Method specified in Request");
+            throw RequestException.invalidArgument(
+                    "Invalid Encoding Method specified in Request", "encoding-type", encoding);
         }
         return true;
     }
@@ -63,17 +63,13 @@ public final class ListParameters {
         try {
             number = Integer.parseInt(text);
         } catch (NumberFormatException e) {
-            throw invalid(name, text, "Provided " + name + " not an integer or within integer range");
+            throw RequestException.invalidArgument(
+                    "Provided " + name + " not an integer or within integer range", name, text);
         }
         if (number < 0) {
-            throw invalid(name, text, "Argument " + name + " must be an integer between 0 and 2147483647");
+            throw RequestException.invalidArgument(
+                    "Argument " + name + " must be an integer between 0 and 2147483647", name, text);
         }
         return number;
-    }
-
-    public static RequestException invalid(String name, String value, String message) {
-        return new RequestException(RequestError.INVALID_ARGUMENT, message)
-                .with("ArgumentName", name)
-                .with("ArgumentValue", value);
     }
 }

@@ -1,6 +1,5 @@
 package io.coffer.gateway.s3.operation;
 
-import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.request.Request;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +32,7 @@ public final class PartNumbers {
         } catch (NumberFormatException e) {
             // refused below
         }
-        throw new RequestException(
-                        RequestError.INVALID_ARGUMENT, "Part number must be an integer between 1 and 10000, inclusive")
-                .with("ArgumentName", PARAMETER)
-                .with("ArgumentValue", text == null ? "" : text);
+        throw RequestException.invalidArgument(
+                "Part number must be an integer between 1 and 10000, inclusive", PARAMETER, text == null ? "" : text);
     }
 }

@@ -138,9 +138,7 @@ public final class CreateBucket implements Operation {
             return false;
         }
         if (!asked.equalsIgnoreCase("true")) {
-            throw new RequestException(RequestError.INVALID_ARGUMENT)
-                    .with("ArgumentName", LOCK)
-                    .with("ArgumentValue", asked);
+            throw new RequestException(RequestError.INVALID_ARGUMENT).withArgument(LOCK, asked);
         }
         return true;
     }
@@ -163,9 +161,8 @@ public final class CreateBucket implements Operation {
                     : unsaid.ownership(owner.accountId());
         }
         ObjectOwnership ownership = OwnershipControls.ownership(asked)
-                .orElseThrow(() -> new RequestException(
-                                RequestError.INVALID_ARGUMENT, "Invalid x-amz-object-ownership header: " + asked)
-                        .with("ArgumentName", OWNERSHIP));
+                .orElseThrow(() -> RequestException.invalidArgument(
+                        "Invalid x-amz-object-ownership header: " + asked, OWNERSHIP, null));
         if (ownership != ObjectOwnership.BUCKET_OWNER_ENFORCED && lists.mode() == AclMode.DISABLED) {
             throw new RequestException(RequestError.ACL_NOT_SUPPORTED);
         }

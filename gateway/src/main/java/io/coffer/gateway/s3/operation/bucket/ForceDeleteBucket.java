@@ -47,9 +47,7 @@ public final class ForceDeleteBucket implements Operation {
     public S3Response handle(Request request) throws RequestException {
         String value = request.query().first(PARAMETER);
         if (!"true".equals(value)) {
-            throw new RequestException(RequestError.INVALID_ARGUMENT, "force_delete must be true")
-                    .with("ArgumentName", PARAMETER)
-                    .with("ArgumentValue", String.valueOf(value));
+            throw RequestException.invalidArgument("force_delete must be true", PARAMETER, String.valueOf(value));
         }
         Bucket bucket = buckets.of(request);
         try {

@@ -81,13 +81,13 @@ public final class ListObjectVersions implements Operation {
             return null;
         }
         if (keyMarker.isEmpty()) {
-            throw ListParameters.invalid(
-                    VERSION_MARKER, versionMarker, "A version-id marker cannot be specified without a key marker.");
+            throw RequestException.invalidArgument(
+                    "A version-id marker cannot be specified without a key marker.", VERSION_MARKER, versionMarker);
         }
         try {
             return VersionIds.parse(versionMarker);
         } catch (RequestException e) {
-            throw ListParameters.invalid(VERSION_MARKER, versionMarker, "Invalid version id specified");
+            throw RequestException.invalidArgument("Invalid version id specified", VERSION_MARKER, versionMarker);
         }
     }
 

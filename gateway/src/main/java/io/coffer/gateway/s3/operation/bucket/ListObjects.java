@@ -42,7 +42,7 @@ public final class ListObjects implements Operation {
     public S3Response handle(Request request) throws RequestException {
         String type = request.query().first("list-type");
         if (type != null) {
-            throw ListParameters.invalid("list-type", type, "Invalid List Type specified in Request");
+            throw RequestException.invalidArgument("Invalid List Type specified in Request", "list-type", type);
         }
         ObjectListing listing = ObjectListing.of(request);
         String marker = ListParameters.text(request, "marker");

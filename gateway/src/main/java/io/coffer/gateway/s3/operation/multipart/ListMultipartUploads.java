@@ -61,7 +61,8 @@ public final class ListMultipartUploads implements Operation {
         UploadId after = idMarker.isEmpty()
                 ? null
                 : UploadIds.parse(idMarker)
-                        .orElseThrow(() -> ListParameters.invalid(ID_MARKER, idMarker, "Invalid uploadId marker"));
+                        .orElseThrow(
+                                () -> RequestException.invalidArgument("Invalid uploadId marker", ID_MARKER, idMarker));
         Bucket bucket = buckets.of(request);
         String behind = ListParameters.behind(keyMarker, prefix, delimiter);
         BucketLister.Page<Upload> page =

@@ -11,7 +11,6 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.payload.ExpectedDigests;
 import io.coffer.gateway.s3.operation.ChecksumRequest;
-import io.coffer.gateway.s3.operation.ListParameters;
 import io.coffer.gateway.s3.operation.PartNumbers;
 import io.coffer.gateway.xml.CompleteRequest.Part;
 import java.nio.ByteBuffer;
@@ -28,10 +27,10 @@ record NamedParts(List<Part> parts) {
         int last = 0;
         for (Part part : parts) {
             if (part.number() > PartNumbers.MAX) {
-                throw ListParameters.invalid(
+                throw RequestException.invalidArgument(
+                        "Part number must be an integer between 1 and 10000, inclusive",
                         "partNumber",
-                        Integer.toString(part.number()),
-                        "Part number must be an integer between 1 and 10000, inclusive");
+                        Integer.toString(part.number()));
             }
             if (part.number() <= last) {
                 throw new RequestException(RequestError.INVALID_PART_ORDER).with("UploadId", id.toString());
@@ -50,10 +49,10 @@ record NamedParts(List<Part> parts) {
         }
         for (var checksum : part.checksums().entrySet()) {
             if (ExpectedDigests.decode(checksum.getKey(), checksum.getValue()).isEmpty()) {
-                throw ListParameters.invalid(
+                throw RequestException.invalidArgument(
+                        "The checksum of part " + part.number() + " is invalid.",
                         "Checksum" + checksum.getKey(),
-                        checksum.getValue(),
-                        "The checksum of part " + part.number() + " is invalid.");
+                        checksum.getValue());
             }
         }
     }

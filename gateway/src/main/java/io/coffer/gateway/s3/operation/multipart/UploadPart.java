@@ -8,7 +8,6 @@ import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.gateway.client.MetadataService;
-import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.Keys;
 import io.coffer.gateway.header.UnofferedHeaders;
@@ -21,7 +20,6 @@ import io.coffer.gateway.request.Request;
 import io.coffer.gateway.request.UploadIds;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ChecksumFields;
-import io.coffer.gateway.s3.operation.Limits;
 import io.coffer.gateway.s3.operation.LockedBodies;
 import io.coffer.gateway.s3.operation.ObjectEncryption;
 import io.coffer.gateway.s3.operation.ObjectErrors;
@@ -68,7 +66,6 @@ public final class UploadPart implements Operation {
         UnofferedHeaders.refuse(request.headers());
         int number = PartNumbers.ofUpload(request);
         UploadId id = UploadIds.of(request.query());
-        checkSize(request.body().length());
         ExpectedDigests expected = ExpectedDigests.from(request.headers());
         Bucket bucket = buckets.of(request);
         Upload upload = uploads.find(bucket, key, id);
@@ -93,14 +90,6 @@ public final class UploadPart implements Operation {
             return S3Response.empty(200, response.build());
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, key, id.toString());
-        }
-    }
-
-    private static void checkSize(long length) throws RequestException {
-        if (length > Limits.MAX_PUT_BYTES) {
-            throw new RequestException(RequestError.ENTITY_TOO_LARGE)
-                    .with("ProposedSize", Long.toString(length))
-                    .with("MaxSizeAllowed", Long.toString(Limits.MAX_PUT_BYTES));
         }
     }
 }

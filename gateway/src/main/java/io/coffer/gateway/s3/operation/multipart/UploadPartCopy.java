@@ -29,7 +29,6 @@ import io.coffer.gateway.s3.operation.CopyEncryption;
 import io.coffer.gateway.s3.operation.CopySources;
 import io.coffer.gateway.s3.operation.CopySources.Source;
 import io.coffer.gateway.s3.operation.Limits;
-import io.coffer.gateway.s3.operation.ListParameters;
 import io.coffer.gateway.s3.operation.ObjectEncryption;
 import io.coffer.gateway.s3.operation.ObjectErrors;
 import io.coffer.gateway.s3.operation.Operation;
@@ -147,10 +146,10 @@ public final class UploadPartCopy implements Operation {
                         RequestError.INVALID_REQUEST, "The specified copy range is invalid for the source object size");
             }
             if (range.last() >= size) {
-                throw ListParameters.invalid(
+                throw RequestException.invalidArgument(
+                        "Range specified is not valid for source object of size: " + size,
                         CopySource.Range.RANGE_HEADER,
-                        header,
-                        "Range specified is not valid for source object of size: " + size);
+                        header);
             }
             part = new Part(source, range.first(), range.length());
         }

@@ -9,7 +9,6 @@ import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.AccessLists;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ExpiryHeaders;
-import io.coffer.gateway.s3.operation.ListParameters;
 import io.coffer.gateway.s3.operation.ObjectEncryption;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
@@ -52,7 +51,8 @@ public final class AppendObject implements Operation {
         boolean named = request.headers().contains(Appends.OFFSET);
         if (position != null) {
             if (named) {
-                throw ListParameters.invalid(POSITION, position, "Give a position or a write offset, not both.");
+                throw RequestException.invalidArgument(
+                        "Give a position or a write offset, not both.", POSITION, position);
             }
             return appendAt(request, Appends.offset(POSITION, position));
         }

@@ -29,6 +29,7 @@ import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ChecksumFields;
 import io.coffer.gateway.s3.operation.ChecksumRequest;
 import io.coffer.gateway.s3.operation.ExpiryHeaders;
+import io.coffer.gateway.s3.operation.Limits;
 import io.coffer.gateway.s3.operation.LockedBodies;
 import io.coffer.gateway.s3.operation.ObjectEncryption;
 import io.coffer.gateway.s3.operation.ObjectErrors;
@@ -102,9 +103,7 @@ final class Appends {
         } catch (NumberFormatException e) {
             // refused below, as is a negative one
         }
-        throw new RequestException(RequestError.INVALID_ARGUMENT, "The write offset must be a number of bytes")
-                .with("ArgumentName", name)
-                .with("ArgumentValue", value);
+        throw RequestException.invalidArgument("The write offset must be a number of bytes", name, value);
     }
 
     /** @param offset that the body is to begin at, or {@link #ANYWHERE} */
@@ -114,7 +113,7 @@ final class Appends {
         PlainWrites.check(request);
         UnofferedHeaders.refuse(headers, OFFSET);
         long length = request.body().length();
-        PlainWrites.checkSize(length);
+        Limits.checkPutSize(length);
         if (length == 0) {
             throw new RequestException(
                     RequestError.INVALID_REQUEST, "Request body cannot be empty when 'write offset' is specified.");

@@ -31,7 +31,6 @@ import io.coffer.gateway.s3.operation.CopySources;
 import io.coffer.gateway.s3.operation.CopySources.Source;
 import io.coffer.gateway.s3.operation.ExpiryHeaders;
 import io.coffer.gateway.s3.operation.Limits;
-import io.coffer.gateway.s3.operation.ListParameters;
 import io.coffer.gateway.s3.operation.ObjectEncryption;
 import io.coffer.gateway.s3.operation.ObjectErrors;
 import io.coffer.gateway.s3.operation.Operation;
@@ -111,7 +110,7 @@ public final class CopyObject implements Operation {
         UnofferedHeaders.refuse(headers);
         String range = headers.first("Range");
         if (range != null) {
-            throw ListParameters.invalid("Range", range, "RANGE is not supported in Copy!");
+            throw RequestException.invalidArgument("RANGE is not supported in Copy!", "Range", range);
         }
         boolean replace = isReplace(headers, METADATA_DIRECTIVE, "Unknown metadata directive.");
         boolean replaceTags = isReplace(headers, TAGGING_DIRECTIVE, "Unknown tagging directive.");
@@ -194,7 +193,7 @@ public final class CopyObject implements Operation {
             case null -> false;
             case "COPY" -> false;
             case "REPLACE" -> true;
-            default -> throw ListParameters.invalid(header, directive, message);
+            default -> throw RequestException.invalidArgument(message, header, directive);
         };
     }
 

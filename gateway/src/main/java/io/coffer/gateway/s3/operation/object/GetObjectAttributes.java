@@ -137,7 +137,7 @@ public final class GetObjectAttributes implements Operation {
                 return attribute;
             }
         }
-        throw ListParameters.invalid(WANTED, name, "Invalid attribute name specified.");
+        throw RequestException.invalidArgument("Invalid attribute name specified.", WANTED, name);
     }
 
     private ObjectVersion find(Bucket bucket, String key, VersionSelector asked) throws RequestException {

@@ -2,7 +2,7 @@ package io.coffer.gateway.s3.operation.object;
 
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.form.FormFields;
-import io.coffer.gateway.header.Keys;
+import io.coffer.gateway.header.UriEncoding;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Operation;
@@ -48,8 +48,8 @@ public final class PostObject implements Operation {
         String redirect = redirect(request.headers());
         if (redirect != null) {
             String separator = redirect.indexOf('?') < 0 ? "?" : "&";
-            String target = redirect + separator + "bucket=" + Keys.urlComponent(request.bucket()) + "&key="
-                    + Keys.urlComponent(request.key()) + "&etag=" + Keys.urlComponent(etag);
+            String target = redirect + separator + "bucket=" + UriEncoding.component(request.bucket()) + "&key="
+                    + UriEncoding.component(request.key()) + "&etag=" + UriEncoding.component(etag);
             return S3Response.empty(REDIRECTED, with(stored, target));
         }
         String location = request.location();

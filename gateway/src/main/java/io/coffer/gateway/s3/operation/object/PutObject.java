@@ -23,6 +23,7 @@ import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ChecksumFields;
 import io.coffer.gateway.s3.operation.ChecksumRequest;
 import io.coffer.gateway.s3.operation.ExpiryHeaders;
+import io.coffer.gateway.s3.operation.Limits;
 import io.coffer.gateway.s3.operation.LockedBodies;
 import io.coffer.gateway.s3.operation.ObjectEncryption;
 import io.coffer.gateway.s3.operation.ObjectErrors;
@@ -85,7 +86,7 @@ public final class PutObject implements Operation {
         String key = request.key();
         PlainWrites.check(request);
         UnofferedHeaders.refuse(headers);
-        PlainWrites.checkSize(request.body().length());
+        Limits.checkPutSize(request.body().length());
         ObjectAttributes plain = request.write().attributes();
         WriteCondition condition = request.write().condition();
         ExpectedDigests expected = ExpectedDigests.from(headers);

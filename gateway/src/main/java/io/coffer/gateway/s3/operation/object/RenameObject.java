@@ -127,10 +127,8 @@ public final class RenameObject implements Operation {
             return null;
         }
         if (!TOKENS.matcher(token).matches()) {
-            throw new RequestException(
-                            RequestError.INVALID_ARGUMENT, "A client token has 1 to 64 printable ASCII characters")
-                    .with("ArgumentName", TOKEN)
-                    .with("ArgumentValue", token);
+            throw RequestException.invalidArgument(
+                    "A client token has 1 to 64 printable ASCII characters", TOKEN, token);
         }
         String account = request.identity() instanceof Identity.Signed who
                 ? who.accountId().value()

@@ -84,9 +84,9 @@ public final class ListBuckets implements Operation {
         } catch (NumberFormatException e) {
             // refused below
         }
-        throw ListParameters.invalid(
+        throw RequestException.invalidArgument(
+                "Argument max-buckets must be an integer between 1 and " + Limits.MAX_BUCKETS + ".",
                 "max-buckets",
-                text,
-                "Argument max-buckets must be an integer between 1 and " + Limits.MAX_BUCKETS + ".");
+                text);
     }
 }
