@@ -1,5 +1,6 @@
 package io.coffer.gateway;
 
+import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkStores;
@@ -76,6 +77,7 @@ public final class Gateway {
     private final S3Service s3;
     private final ExchangeHandler endpoint;
     private final AdminService admin;
+    private final BackupJobs backups;
     private final KeyStore keys;
     private final KeyRewraps rewraps;
     private final RootKeyWatch rootKeys;
@@ -176,6 +178,7 @@ public final class Gateway {
         this.ids = new RequestIds(clock, parts.random());
         ClusterCredentials credentials = new ClusterCredentials(metadata, parts.sealer(), clock);
         this.accounts = new AccountKeys(metadata, parts.sealer(), parts.secrets());
+        this.backups = new BackupJobs(parts.metadata(), parts.sealer().sealer(), clock, parts.secrets());
         this.admin = new AdminService(new AdminService.Parts(
                 ids,
                 new Authenticator(settings.auth().ofAdmin(AdminService.SIGNING_SERVICES), credentials),
@@ -185,6 +188,7 @@ public final class Gateway {
                 newBuckets,
                 keys,
                 rewraps,
+                backups,
                 parts.readiness(),
                 parts.copied(),
                 parts.metrics(),
@@ -223,6 +227,11 @@ public final class Gateway {
     /** What answers the admin interface, metrics and health. */
     public AdminService admin() {
         return admin;
+    }
+
+    /** Where the admin interface leaves its orders for backups. */
+    public BackupJobs backups() {
+        return backups;
     }
 
     /** Wraps data keys anew where that is asked for. Where no root key is given nothing could be unwrapped, and others do it. */

@@ -25,8 +25,10 @@ import io.coffer.metaserver.background.Heartbeats;
 import io.coffer.metaserver.consensus.ConsensusGroup;
 import io.coffer.metaserver.consensus.Peer;
 import io.coffer.metaserver.consensus.RaftNode;
+import io.coffer.metaserver.image.ImageSource;
 import io.coffer.metaserver.query.NodeVersions;
 import io.coffer.metaserver.rpc.GroupsRpc;
+import io.coffer.metaserver.rpc.ImagesRpc;
 import io.coffer.metaserver.rpc.MapFeed;
 import io.coffer.metaserver.rpc.MetadataEndpoint;
 import io.coffer.metaserver.rpc.MetadataRpc;
@@ -72,6 +74,7 @@ final class ClusterMember implements Closeable {
     private final RemoteMetadataClient remote;
     private final MetadataClient client;
     private final Heartbeats heartbeats;
+    private final ClusterImages images;
     private final Deque<Closeable> opened = new ArrayDeque<>();
 
     /** What it is made from. */
@@ -79,6 +82,7 @@ final class ClusterMember implements Closeable {
             MetaServerIdentity identity,
             ClusterConfig config,
             RaftNode raft,
+            ImageSource images,
             GroupMembers members,
             MetadataSpace space,
             Executor queries,
@@ -104,6 +108,7 @@ final class ClusterMember implements Closeable {
                 parts.connector(), seeds, RemoteMetadataClient.Settings.DEFAULT, parts.ticker());
         this.client = new ShortcutMetadataClient(parts.members(), parts.local(), remote);
         this.heartbeats = new Heartbeats(parts.ticker(), clock);
+        this.images = new ClusterImages(identity.node(), parts.images(), remote);
         opened.push(remote);
     }
 
@@ -149,11 +154,13 @@ final class ClusterMember implements Closeable {
                 heartbeat -> heard(parts.versions(), heartbeat));
         services.add(metadata);
         services.add(new GroupsRpc(here));
+        services.add(new ImagesRpc(parts.images()));
         opened.push(MetadataEndpoint.open(builder, services));
         opened.push(metadata);
         opened.push(parts.feed());
         opened.push(this::handOver);
-        opened.push(HeartbeatSender.start(remote, self.id(), List::of, config.versions(), clock, removed));
+        opened.push(HeartbeatSender.start(
+                remote, millis -> new Heartbeat(self.id(), List.of(), millis, config.versions()), clock, removed));
         GroupHost.All hosts = node ->
                 node.id().equals(self.id()) ? here : new RemoteGroupHost(() -> remote.channel(node.id()), node.label());
         opened.push(ClusterBackground.start(
@@ -239,6 +246,10 @@ final class ClusterMember implements Closeable {
     /** How long each node has been silent, as far as it was heard while this server led the system group. */
     Map<NodeId, Duration> silence() {
         return raft.group(GroupId.SYSTEM).filter(ConsensusGroup::leads).isPresent() ? heartbeats.silence() : Map.of();
+    }
+
+    ClusterImages images() {
+        return images;
     }
 
     MetadataClient client() {

@@ -35,6 +35,9 @@ import io.coffer.metaserver.consensus.RaftFigures;
 import io.coffer.metaserver.consensus.RaftNode;
 import io.coffer.metaserver.consensus.ReplicatedState;
 import io.coffer.metaserver.consensus.StoredGroups;
+import io.coffer.metaserver.image.ImageSource;
+import io.coffer.metaserver.image.LocalImages;
+import io.coffer.metaserver.image.MetadataImages;
 import io.coffer.metaserver.query.NodeVersions;
 import io.coffer.metaserver.rpc.MapFeed;
 import io.coffer.metaserver.store.GroupFormat;
@@ -51,6 +54,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -70,7 +75,7 @@ public final class MetaServer implements Closeable {
     private static final String LOCK = "lock";
 
     /** In the directory of the metaserver that founded a cluster: it never does so again. */
-    private static final String FOUNDED = "founded";
+    static final String FOUNDED = "founded";
 
     private final MetaServerConfig config;
     private final FileSystem directory;
@@ -79,6 +84,7 @@ public final class MetaServer implements Closeable {
     private final QueryThreads queries;
     private final LocalMetadataClient local;
     private final RaftNode raft;
+    private final LocalImages images;
 
     /** Null for a server that has, or may get, other peers. */
     private final @Nullable CopySet copies;
@@ -119,6 +125,8 @@ public final class MetaServer implements Closeable {
         this.clock = clock;
         this.ticker = ticker;
         this.opened = opened;
+        this.images = new LocalImages(directory, raft, () -> !space.isTight(), ticker);
+        opened.push(images);
     }
 
     /**
@@ -194,7 +202,7 @@ public final class MetaServer implements Closeable {
             throws IOException {
         requireKnown(directory, config.identity());
         config.identity().claim(directory);
-        MetadataImages.clear(directory);
+        LocalImages.clear(directory);
         StoreResources resources = new StoreResources(config.cacheBytes(), config.writeBufferBytes());
         opened.push(resources::close);
         MapFeed feed = new MapFeed();
@@ -246,7 +254,7 @@ public final class MetaServer implements Closeable {
      */
     public void keepCopyIn(FileSystem directory) throws IOException {
         // It may have been the one in use while a backup was made.
-        MetadataImages.clear(directory);
+        LocalImages.clear(directory);
         requireCopies().keepIn(directory, config.identity()::claim);
     }
 
@@ -315,6 +323,7 @@ public final class MetaServer implements Closeable {
                         config.identity(),
                         joined,
                         raft,
+                        images,
                         members,
                         space,
                         queries,
@@ -427,9 +436,15 @@ public final class MetaServer implements Closeable {
         raft.checkpointAll();
     }
 
-    /** Makes images of all groups to be copied, while they go on; one set at a time. The caller closes them. */
+    /** Makes images of all groups of the cluster while they go on. The caller closes them. */
     public MetadataImages takeImages() throws IOException {
-        return MetadataImages.take(directory, raft);
+        ClusterMember joined = cluster;
+        if (joined != null) {
+            return joined.images().take();
+        }
+        SortedMap<GroupId, List<ImageSource>> sources = new TreeMap<>();
+        config.groups().forEach(spec -> sources.put(spec.group(), List.of(images)));
+        return MetadataImages.take(sources);
     }
 
     /** Starts the background work of the groups that are led from here; it ends with this server. */

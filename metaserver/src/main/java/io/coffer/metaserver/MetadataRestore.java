@@ -4,6 +4,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.metaserver.consensus.GroupImages;
 import io.coffer.metaserver.consensus.LogPosition;
+import io.coffer.metaserver.consensus.Peer;
 import io.coffer.metaserver.restore.RestoredMetadata;
 import java.io.Closeable;
 import java.io.IOException;
@@ -18,8 +19,10 @@ import java.util.TreeMap;
 public final class MetadataRestore implements Closeable {
     private static final String DIRECTORY = "restoring";
 
+    private static final String SCRATCH = "survey";
+
     /** What may be in a directory without metadata: the record of copies says nothing of what is in it. */
-    private static final Set<String> HARMLESS = Set.of(DIRECTORY, "lost+found", "lock", "copies");
+    private static final Set<String> HARMLESS = Set.of(DIRECTORY, "lost+found", "lock", "copies", MetaServer.FOUNDED);
 
     private final FileSystem metadata;
     private final FileSystem images;
@@ -51,14 +54,22 @@ public final class MetadataRestore implements Closeable {
     public RestoredMetadata open(Set<GroupId> groups) throws IOException {
         Map<GroupId, String> states = new TreeMap<>();
         for (GroupId group : groups) {
-            states.put(group, GroupImages.stateOf(images, group));
+            states.put(group, images.realPath(GroupImages.stateOf(group)).orElseThrow());
         }
-        return RestoredMetadata.open(states);
+        return RestoredMetadata.open(states, images.realPath(SCRATCH).orElseThrow());
     }
 
-    /** From now on they are the metaserver's groups. */
-    public void finish(MetaServerIdentity identity, Map<GroupId, LogPosition> positions) throws IOException {
-        GroupImages.install(metadata, DIRECTORY, identity.cluster(), positions);
+    /**
+     * From now on they are the metaserver's groups.
+     *
+     * @param raftAddress at which other metaservers will reach it; empty for a store of one process
+     */
+    public void finish(MetaServerIdentity identity, String raftAddress, Map<GroupId, LogPosition> positions)
+            throws IOException {
+        if (!raftAddress.isEmpty()) {
+            metadata.replace(MetaServer.FOUNDED, new byte[0]);
+        }
+        GroupImages.install(metadata, DIRECTORY, identity.cluster(), new Peer(identity.node(), raftAddress), positions);
         identity.claim(metadata);
         close();
     }

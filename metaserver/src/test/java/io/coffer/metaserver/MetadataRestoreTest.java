@@ -12,9 +12,7 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.FileSystem;
-import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.common.io.StorageFile;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccountCommand;
@@ -38,12 +36,17 @@ import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.Sealer;
 import io.coffer.metaserver.consensus.LogPosition;
+import io.coffer.metaserver.image.MetadataImages;
 import io.coffer.metaserver.restore.RestoredMetadata;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -101,23 +104,25 @@ final class MetadataRestoreTest {
 
     /** As a backup would: all files, by their paths. */
     private static void copy(MetadataImages images, FileSystem to) throws IOException {
-        for (String file : images.files()) {
-            to.createDirectories(file.substring(0, file.lastIndexOf('/')));
-            try (StorageFile source = images.open(file);
-                    StorageFile target = to.open(file, OpenMode.CREATE_NEW)) {
-                ByteBuffer bytes = ByteBuffer.allocate((int) source.size());
-                source.readFully(bytes, 0);
-                target.write(bytes.flip(), 0);
-            }
+        for (MetadataImages.Entry entry : images.entries()) {
+            to.createDirectories(entry.path().substring(0, entry.path().lastIndexOf('/')));
+            ByteBuffer bytes = ByteBuffer.allocate((int) entry.file().length());
+            images.read(entry, 0, bytes);
+            to.replace(entry.path(), bytes.array());
         }
     }
 
     private void restore(MetadataRestore restore) throws IOException {
         Map<GroupId, LogPosition> positions;
         try (RestoredMetadata states = restore.open(Set.of(GroupId.SYSTEM, GROUP))) {
-            positions = states.renew(IDENTITY.cluster(), new BackupNotes(UUID.randomUUID(), NOW), NOW);
+            positions = states.renew(
+                    IDENTITY.cluster(),
+                    new BackupNotes(UUID.randomUUID(), NOW),
+                    new Sealer(new byte[ClusterKey.BYTES], new SecureRandom()),
+                    Optional.empty(),
+                    NOW);
         }
-        restore.finish(IDENTITY, positions);
+        restore.finish(IDENTITY, "", positions);
     }
 
     @Test
@@ -136,7 +141,7 @@ final class MetadataRestoreTest {
                 later = create(client, "later");
                 copy(images, restore.files());
             }
-            assertThat(temp.resolve("old/images")).doesNotExist();
+            assertThat(temp.resolve("old/images")).isEmptyDirectory();
         }
         restore(restore);
         for (int start = 0; start < 2; start++) {

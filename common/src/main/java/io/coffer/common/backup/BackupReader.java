@@ -98,13 +98,21 @@ public final class BackupReader {
             }
         }
         if (!damagedFiles.isEmpty()) {
-            if (writable && !damagedPieces.isEmpty()) {
-                withdrawals.add(damagedPieces);
-            }
+            String unmarked = writable && !damagedPieces.isEmpty() ? withdraw(damagedPieces) : "";
             throw new DamagedException(
                     "the backup " + summary.id() + " in " + target + " is damaged: " + damagedFiles.size()
                             + " of its " + files.size() + " files can't be restored, the first is '"
-                            + damagedFiles.iterator().next() + "'");
+                            + damagedFiles.iterator().next() + "'" + unmarked);
+        }
+    }
+
+    /** Returns what to add to the report if the place can't be written. */
+    private String withdraw(Set<String> pieces) {
+        try {
+            withdrawals.add(pieces);
+            return "";
+        } catch (IOException e) {
+            return "; later backups will have the same damage, because it can't be marked there: " + e.getMessage();
         }
     }
 }

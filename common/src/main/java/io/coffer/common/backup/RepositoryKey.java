@@ -76,7 +76,8 @@ final class RepositoryKey {
 
     /** @throws BackupException if it was damaged, was something else's, or has a newer form */
     byte[] open(String name, byte[] sealed) throws BackupException {
-        if (sealed.length > 0 && sealed[0] > VERSION) {
+        // A piece is only read for a closing record of a known version, so another version in it is damage.
+        if (sealed.length > 0 && sealed[0] > VERSION && !name.startsWith(SealedTarget.PIECES)) {
             throw new BackupException(name + " was written by a newer release of Coffer, which has to read it");
         }
         if (sealed.length >= HEAD_BYTES && sealed[0] == VERSION && sealed[1] == (encrypting ? ENCRYPTED : PLAIN)) {

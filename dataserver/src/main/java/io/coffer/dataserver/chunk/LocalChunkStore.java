@@ -160,11 +160,6 @@ public final class LocalChunkStore implements OwnChunks {
         return diskOf(chunk).lookup(ChunkKey.of(chunk)) != null;
     }
 
-    /** Like {@link #has}, whatever epoch the volume has: the disk learns none, and refuses none. */
-    public boolean holds(DiskId disk, VolumeId volume, ExtentId extent, int index) throws ChunkException {
-        return disk(disk).lookup(new ChunkKey(extent, volume, index)) != null;
-    }
-
     @Override
     public void reportMissing(ChunkAddress chunk) throws ChunkException {
         disk(chunk.disk());

@@ -89,7 +89,7 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /** Sets what is at the path. */
-    void put(Map<String, String> document, String... path) throws AdminFailure {
+    void put(Map<String, ?> document, String... path) throws AdminFailure {
         call("PUT", path(path), QueryParameters.EMPTY, JSON.writeValueAsString(document));
     }
 

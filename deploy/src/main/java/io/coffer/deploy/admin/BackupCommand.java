@@ -7,12 +7,14 @@ import io.coffer.common.backup.BackupRepository;
 import io.coffer.common.backup.BackupSummary;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.ExpiryRule;
+import io.coffer.common.backup.job.BackupSchedule;
 import io.coffer.common.time.WallClock;
 import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.backup.BackupOptions;
 import io.coffer.deploy.backup.BackupPlace;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -28,55 +30,164 @@ import tools.jackson.databind.node.ArrayNode;
  */
 @Command(
         name = "backup",
-        description = "Backups of the metadata of a store of one process: 'coffer restore' brings them back.",
+        description = "Backups of the metadata: 'coffer restore' brings them back.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class BackupCommand extends Noun {
     private static final String PLACE =
-            "A directory for backups alone, on the host of the server, or s3://BUCKET/PREFIX.";
+            "A directory for backups alone, on the host of the server that writes them, or s3://BUCKET/PREFIX.";
     private static final Duration POLL = Duration.ofMillis(250);
     private static final Duration TELLING = Duration.ofSeconds(5);
 
+    /** Who writes a backup. */
+    static final class Writer {
+        @Option(
+                names = "--node",
+                paramLabel = "NAME",
+                description =
+                        "In a cluster: the metaserver that writes. Default: the one that wrote the last backup, while it is up")
+        private String node = "";
+    }
+
+    /** Which backups stay. */
+    static final class Keep {
+        @Option(names = "--last", paramLabel = "N", description = "How many backups to keep.")
+        private int last;
+
+        @Option(names = "--days", paramLabel = "N", description = "Keep those of so many days, too.")
+        private int days;
+
+        ExpiryRule rule() throws IOException {
+            if (last < 0 || days < 0 || last + days == 0) {
+                throw new IOException("say what to keep: --last N, --days N, or both");
+            }
+            return new ExpiryRule(last, days);
+        }
+    }
+
     @Command(
             name = "create",
-            description = "Have the server make a backup while it serves, and wait for it.",
+            description = "Have the store make a backup while it serves, and wait for it.",
             mixinStandardHelpOptions = true)
     int create(
             @Parameters(paramLabel = "PLACE", description = PLACE) String location,
             @Mixin BackupOptions options,
+            @Mixin Writer writer,
             @Option(
                             names = "--take-over",
                             description =
                                     "Go on with the backups of the store as it was before a restore; nothing else may write there any more.")
                     boolean takeOver)
             throws AdminFailure, IOException, InterruptedException {
-        BackupPlace place = options.at(location);
+        Map<String, Object> order = order(options.at(location), writer);
+        order.put("takeOver", takeOver);
         try (AdminClient client = admin.client()) {
-            JsonNode backup = client.post(
-                    Map.of(
-                            "location", place.location(),
-                            "key", place.key(),
-                            "takeOver", takeOver,
-                            "endpoint", place.access().endpoint(),
-                            "region", place.access().region(),
-                            "accessKey", place.access().accessKey(),
-                            "secretKey", place.access().secretKey()),
-                    "backup");
-            long told = System.nanoTime();
-            while (backup.path("state").asString("").equals("RUNNING")) {
-                Thread.sleep(POLL);
-                backup = client.get("backup");
-                if (System.nanoTime() - told > TELLING.toNanos()) {
-                    told = System.nanoTime();
-                    System.err.println(rounded(backup, "bytes") + " of " + rounded(backup, "totalBytes"));
-                }
-            }
-            if (!backup.path("state").asString("").equals("DONE")) {
-                throw new AdminFailure(backup.path("problem").asString(""));
-            }
-            admin.print(backup);
+            admin.print(make(client, order));
         }
         return 0;
+    }
+
+    @Command(
+            name = "schedule",
+            description =
+                    "Make a backup now, then have the store make them by itself and delete old ones. Without a place, show the schedule.",
+            mixinStandardHelpOptions = true)
+    int schedule(
+            @Parameters(paramLabel = "PLACE", arity = "0..1", defaultValue = "", description = PLACE) String location,
+            @Option(
+                            names = "--every",
+                            paramLabel = "TIME",
+                            defaultValue = "",
+                            description = "The time between two backups, such as 30m, 6h or 1d.")
+                    String every,
+            @Option(names = "--off", description = "End the schedule. Its backups stay.") boolean off,
+            @Mixin Keep keep,
+            @Mixin BackupOptions options,
+            @Mixin Writer writer)
+            throws AdminFailure, IOException, InterruptedException {
+        boolean sets =
+                !location.isEmpty() || !every.isEmpty() || keep.last != 0 || keep.days != 0 || !writer.node.isEmpty();
+        if (sets && (off || location.isEmpty() || every.isEmpty())) {
+            throw new AdminFailure(
+                    off
+                            ? "--off stands alone"
+                            : "a schedule is set as a whole: give PLACE, --every, and --last or --days");
+        }
+        if (off) {
+            return tell("DELETE", "backup", "schedule");
+        }
+        try (AdminClient client = admin.client()) {
+            if (sets) {
+                ExpiryRule rule = keep.rule();
+                requireInterval(every);
+                Map<String, Object> order = order(options.at(location), writer);
+                // A schedule that can't work fails here, in front of the operator, and leaves the old one in force.
+                make(client, order);
+                order.putAll(Map.of("every", every, "last", rule.last(), "days", rule.days()));
+                client.put(order, "backup", "schedule");
+            }
+            admin.print(client.get("backup", "schedule"));
+        }
+        return 0;
+    }
+
+    private static void requireInterval(String every) throws AdminFailure {
+        try {
+            BackupSchedule.parseInterval(every);
+        } catch (IllegalArgumentException e) {
+            throw new AdminFailure("--every: " + e.getMessage());
+        }
+    }
+
+    @Command(
+            name = "status",
+            description = "Show the last backup that was begun: where it goes, who writes it, and how far it is.",
+            mixinStandardHelpOptions = true)
+    int status() throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            admin.print(client.get("backup"));
+        }
+        return 0;
+    }
+
+    private static Map<String, Object> order(BackupPlace place, Writer writer) {
+        return new HashMap<>(Map.of(
+                "location", place.location(),
+                "key", place.key(),
+                "endpoint", place.access().endpoint(),
+                "region", place.access().region(),
+                "accessKey", place.access().accessKey(),
+                "secretKey", place.access().secretKey(),
+                "node", writer.node));
+    }
+
+    /** Orders a backup, and shows its progress until it is whole. */
+    private static JsonNode make(AdminClient client, Map<String, Object> order)
+            throws AdminFailure, InterruptedException {
+        JsonNode backup = client.post(order, "backup");
+        JsonNode job = backup.path("job");
+        long told = System.nanoTime();
+        while (backup.path("state").asString("").equals("RUNNING")) {
+            Thread.sleep(POLL);
+            backup = client.get("backup");
+            if (!backup.path("job").equals(job)) {
+                throw new AdminFailure(
+                        "another backup has begun since: 'coffer admin backup list' shows whether this one is whole");
+            }
+            if (System.nanoTime() - told > TELLING.toNanos()) {
+                told = System.nanoTime();
+                System.err.println(
+                        backup.path("totalBytes").asLong(0) == 0
+                                ? "opening the place"
+                                : rounded(backup, "bytes") + " of " + rounded(backup, "totalBytes"));
+            }
+        }
+        if (!backup.path("state").asString("").equals("DONE")) {
+            String node = backup.path("node").asString("");
+            throw new AdminFailure(
+                    (node.isEmpty() ? "" : node + ": ") + backup.path("problem").asString(""));
+        }
+        return backup;
     }
 
     private static String rounded(JsonNode document, String name) {
@@ -134,7 +245,8 @@ final class BackupCommand extends Noun {
             throws IOException {
         BackupPlace place = options.at(location);
         return in(place, target -> {
-            BackupRepository repository = BackupRepository.openToRead(target, place.backupKey());
+            // It marks what is damaged, so that the next backup stores those bytes again.
+            BackupRepository repository = toChange(target, place);
             BackupListing listing = repository.list();
             if (id.isEmpty() && !listing.unreadable().isEmpty()) {
                 throw new IOException(listing.unreadable().firstEntry().getValue());
@@ -172,21 +284,13 @@ final class BackupCommand extends Noun {
             mixinStandardHelpOptions = true)
     int expire(
             @Parameters(paramLabel = "PLACE", description = PLACE) String location,
-            @Option(names = "--last", paramLabel = "N", defaultValue = "0", description = "How many to keep.") int last,
-            @Option(
-                            names = "--days",
-                            paramLabel = "N",
-                            defaultValue = "0",
-                            description = "Keep those that are younger, too.")
-                    int days,
+            @Mixin Keep keep,
             @Mixin BackupOptions options)
             throws IOException {
-        if (last < 0 || days < 0 || last + days == 0) {
-            throw new IOException("say what to keep: --last N, --days N, or both");
-        }
+        ExpiryRule rule = keep.rule();
         BackupPlace place = options.at(location);
         return in(place, target -> {
-            for (String expired : toChange(target, place).expire(new ExpiryRule(last, days))) {
+            for (String expired : toChange(target, place).expire(rule)) {
                 admin.print(expired + " is deleted");
             }
         });

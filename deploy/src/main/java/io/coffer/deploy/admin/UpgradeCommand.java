@@ -26,10 +26,12 @@ final class UpgradeCommand extends Noun {
         boolean ready = check.path("ready").asBoolean();
         if (admin.printsJson()) {
             admin.print(check);
-        } else if (ready) {
-            admin.print("nothing stands in the way of an upgrade");
         } else {
             check.path("obstacles").forEach(obstacle -> admin.print(obstacle.asString("")));
+            if (ready) {
+                admin.print("nothing stands in the way of an upgrade");
+            }
+            check.path("warnings").forEach(warning -> admin.print("warning: " + warning.asString("")));
         }
         return ready ? 0 : 1;
     }

@@ -4,12 +4,14 @@ import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.BackupKey;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.DirectoryTarget;
+import io.coffer.common.backup.job.BackupOrder;
 import io.coffer.common.io.RealFileSystem;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,6 +32,13 @@ public record BackupPlace(String location, String key, Access access) {
         }
     }
 
+    static BackupPlace of(BackupOrder order) {
+        return new BackupPlace(
+                order.location(),
+                order.key(),
+                new Access(order.endpoint(), order.region(), order.accessKey(), order.secretKey()));
+    }
+
     /** The key; never shown. */
     public BackupKey backupKey() throws BackupException {
         try {
@@ -38,6 +47,20 @@ public record BackupPlace(String location, String key, Access access) {
                     : BackupKey.ofFile(Base64.getDecoder().decode(key));
         } catch (IllegalArgumentException e) {
             throw new BackupException("the key is not in Base64");
+        }
+    }
+
+    /** Backups in a directory of the store would be lost with it, and a store doesn't start beside files that aren't its own. */
+    void requireOutside(List<String> directories) throws IOException {
+        if (S3Location.isS3(location)) {
+            return;
+        }
+        String path = new File(location).getCanonicalPath() + "/";
+        for (String directory : directories) {
+            if (path.startsWith(new File(directory).getCanonicalPath() + "/")) {
+                throw new BackupException(location + " is in a directory of the store, " + directory
+                        + ": take another place for backups, best on another disk");
+            }
         }
     }
 

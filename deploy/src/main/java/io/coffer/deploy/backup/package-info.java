@@ -1,4 +1,4 @@
-/** Opens the places where backups are kept: directories, and buckets of any S3 endpoint. */
+/** Makes backups and reads them for a restore, in directories and in buckets of any S3 endpoint. */
 @NullMarked
 package io.coffer.deploy.backup;
 

@@ -4,6 +4,8 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.deploy.admin.AdminFailure;
+import io.coffer.deploy.backup.RestoreOptions;
+import io.coffer.deploy.backup.RestoreSource;
 import io.coffer.deploy.server.RootCredentials;
 import io.coffer.deploy.server.StartException;
 import java.io.File;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -157,6 +160,20 @@ public final class ClusterCommand implements Callable<Integer> {
         return with(cluster -> {
             cluster.remove(node, System.getenv());
             out().println(node + " was removed; its files stay in " + new File(dir, node) + " until you delete them");
+        });
+    }
+
+    @Command(
+            name = "restore",
+            description =
+                    "Bring the metadata back from a backup after the metaservers have lost them, and start the cluster.",
+            mixinStandardHelpOptions = true)
+    int restore(@Mixin RestoreOptions from) {
+        return with(cluster -> {
+            try (RestoreSource backup = from.open(out())) {
+                cluster.restore(backup, System.getenv());
+            }
+            print(cluster.status());
         });
     }
 

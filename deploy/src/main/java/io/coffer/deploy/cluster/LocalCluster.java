@@ -5,7 +5,10 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.deploy.admin.AdminFailure;
+import io.coffer.deploy.backup.RestoreSource;
+import io.coffer.deploy.node.ClusterRestore;
 import io.coffer.deploy.server.RootCredentials;
 import io.coffer.deploy.server.StartException;
 import java.io.File;
@@ -104,7 +107,11 @@ final class LocalCluster implements AutoCloseable {
      */
     Started start(ClusterLayout.Size size, String protection, Map<String, String> environment)
             throws IOException, StartException, InterruptedException, AdminFailure {
-        ClusterLayout layout = founded(size);
+        return start(founded(size), protection, environment);
+    }
+
+    private Started start(ClusterLayout layout, String protection, Map<String, String> environment)
+            throws IOException, StartException, InterruptedException, AdminFailure {
         RootCredentials root = RootCredentials.find(environment, directory, new SecureRandom());
         Map<String, String> variables = Map.of(
                 RootCredentials.ACCESS_VARIABLE, root.accessKey(),
@@ -114,12 +121,14 @@ final class LocalCluster implements AutoCloseable {
         if (!files.exist(first)) {
             files.write(first, "", protection);
         }
-        boolean founding = !allExist(files, layout);
-        if (founding) {
+        requireMetadata(files, layout);
+        if (!allExist(files, layout)) {
             NodeProcess founder = process(first);
             founder.start(files.config(first), variables);
             founder.awaitReady(READY_TIMEOUT);
             invite(files, layout, root, protection);
+        } else {
+            inviteEmptyMetaservers(files, layout, root, variables);
         }
         List<NodeProcess> processes = new ArrayList<>();
         for (ClusterNode node : layout.nodes()) {
@@ -142,6 +151,60 @@ final class LocalCluster implements AutoCloseable {
                 .map(process -> process.node().name())
                 .toList();
         return new Started(root, removed);
+    }
+
+    /** Without this the first metaserver would found another cluster beside the data of the old one. */
+    private static void requireMetadata(NodeFiles files, ClusterLayout layout) throws IOException, StartException {
+        if (files.joined(layout.of(Node.Role.METASERVER)).isEmpty()
+                && !files.joined(layout.nodes()).isEmpty()) {
+            throw new StartException(
+                    "all metaservers have lost their directories: bring one back, or use 'coffer cluster restore'");
+        }
+    }
+
+    /** After a restore one metaserver has the metadata, and the others join it as new nodes. */
+    private void inviteEmptyMetaservers(
+            NodeFiles files, ClusterLayout layout, RootCredentials root, Map<String, String> variables)
+            throws IOException, StartException, InterruptedException, AdminFailure {
+        List<ClusterNode> empty = new ArrayList<>(layout.of(Node.Role.METASERVER));
+        List<ClusterNode> joined = files.joined(empty);
+        empty.removeAll(joined);
+        if (joined.size() != 1 || empty.isEmpty()) {
+            return;
+        }
+        ClusterNode restored = joined.getFirst();
+        process(restored).start(files.config(restored), variables);
+        process(restored).awaitReady(READY_TIMEOUT);
+        try (Membership members = new Membership(restored, root)) {
+            for (ClusterNode node : empty) {
+                files.invite(node, members.invite(node.role()));
+            }
+        }
+    }
+
+    /** Founds the metadata anew in the first metaserver, and starts the cluster. */
+    Started restore(RestoreSource backup, Map<String, String> environment)
+            throws IOException, StartException, InterruptedException, AdminFailure {
+        ClusterLayout layout = layout();
+        NodeFiles files = new NodeFiles(directory, path, layout);
+        List<ClusterNode> metaservers = layout.of(Node.Role.METASERVER);
+        for (ClusterNode node : metaservers) {
+            if (process(node).running().isPresent()) {
+                throw new StartException(node.name() + " still runs: a restore needs all metaservers stopped");
+            }
+            ClusterRestore.requireNoMetadata(files.metaserver(node));
+        }
+        for (ClusterNode node : files.joined(layout.nodes())) {
+            backup.requireSameCluster(path, files.identity(node).map(NodeIdentity::cluster));
+        }
+        for (ClusterNode node : layout.of(Node.Role.DATASERVER)) {
+            process(node).start(files.config(node), Map.of());
+        }
+        new ClusterRestore(files.metaserver(metaservers.getFirst()), backup, ClusterRestore.PATIENCE).run();
+        for (ClusterNode node : metaservers.subList(1, metaservers.size())) {
+            files.forgetIdentity(node);
+        }
+        return start(layout, "", environment);
     }
 
     private static boolean allExist(NodeFiles files, ClusterLayout layout) throws IOException {

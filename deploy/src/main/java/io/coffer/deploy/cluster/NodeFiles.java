@@ -1,9 +1,20 @@
 package io.coffer.deploy.cluster;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.config.ConfigException;
+import io.coffer.common.config.ConfigLoader;
+import io.coffer.common.config.ConfigSource;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.deploy.node.MetaserverConfig;
+import io.coffer.deploy.server.StartException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The configuration files of a cluster's processes. What an operator adds to one stays: they are written once. */
@@ -11,6 +22,7 @@ final class NodeFiles {
     static final String CONFIG = "config.yaml";
     static final String TOKEN = "token";
 
+    private static final String FOUNDS = "initialize: true\n";
     private static final int MAX_CONFIG_BYTES = 1 << 20;
 
     private final FileSystem directory;
@@ -42,6 +54,58 @@ final class NodeFiles {
         put(node, CONFIG, text(node, token.isEmpty(), protection));
     }
 
+    /** Gives a node that has a configuration a new token. One that founded the cluster joins like any other from now on. */
+    void invite(ClusterNode node, String token) throws IOException {
+        put(node, TOKEN, token + "\n");
+        String text = read(node);
+        if (text.contains(FOUNDS)) {
+            put(node, CONFIG, text.replace(FOUNDS, "").replace("node:\n", "node:\n" + tokenLine(node)));
+        }
+    }
+
+    private String tokenLine(ClusterNode node) {
+        return "  token-file: \"" + path + "/" + node.name() + "/" + TOKEN + "\"\n";
+    }
+
+    private String read(ClusterNode node) throws IOException {
+        return new String(directory.readSmall(node.name() + "/" + CONFIG, MAX_CONFIG_BYTES), StandardCharsets.UTF_8);
+    }
+
+    MetaserverConfig metaserver(ClusterNode node) throws StartException {
+        try {
+            return ConfigLoader.load(MetaserverConfig.class, ConfigSource.ofFile(config(node), Map.of(), Set.of()));
+        } catch (ConfigException | IllegalArgumentException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Those of the nodes that have an identity in the cluster. */
+    List<ClusterNode> joined(List<ClusterNode> nodes) throws IOException, StartException {
+        List<ClusterNode> joined = new ArrayList<>();
+        for (ClusterNode node : nodes) {
+            if (exist(node) && keys(node).exists(NodeIdentity.FILE)) {
+                joined.add(node);
+            }
+        }
+        return joined;
+    }
+
+    Optional<NodeIdentity> identity(ClusterNode node) throws IOException, StartException {
+        return NodeIdentity.load(keys(node));
+    }
+
+    /** For a metaserver that a restore has removed from the cluster. */
+    void forgetIdentity(ClusterNode node) throws IOException, StartException {
+        keys(node).deleteRecursively(NodeIdentity.FILE);
+    }
+
+    /** An operator may have given a metaserver another directory. */
+    private FileSystem keys(ClusterNode node) throws IOException, StartException {
+        return node.role() == Node.Role.METASERVER
+                ? metaserver(node).node().keys()
+                : directory.subdirectory(node.name() + "/data/keys");
+    }
+
     /** The line with those that the processes ask first. */
     private static String metaservers(ClusterLayout layout) {
         return layout.of(Node.Role.METASERVER).stream()
@@ -52,8 +116,7 @@ final class NodeFiles {
     /** After a metaserver came or went: names those of today to all, for their next starts, but where an operator has written others. */
     void renewMetaservers(ClusterLayout before) throws IOException {
         for (ClusterNode node : layout.nodes()) {
-            String file = node.name() + "/" + CONFIG;
-            String text = new String(directory.readSmall(file, MAX_CONFIG_BYTES), StandardCharsets.UTF_8);
+            String text = read(node);
             String renewed = text.replace(metaservers(before), metaservers(layout));
             if (!renewed.equals(text)) {
                 put(node, CONFIG, renewed);
@@ -75,11 +138,7 @@ final class NodeFiles {
         text.append("  directory: \"").append(own).append("/data\"\n");
         text.append(metaservers(layout));
         if (!founds) {
-            text.append("  token-file: \"")
-                    .append(own)
-                    .append('/')
-                    .append(TOKEN)
-                    .append("\"\n");
+            text.append(tokenLine(node));
         }
         text.append("admin:\n  address: ").append(node.adminAddress()).append('\n');
         switch (node.role()) {
@@ -87,7 +146,7 @@ final class NodeFiles {
                 text.append("rpc:\n  address: ").append(node.address()).append('\n');
                 text.append("raft:\n  address: ").append(node.peerAddress()).append('\n');
                 if (founds) {
-                    text.append("initialize: true\n");
+                    text.append(FOUNDS);
                     text.append("founding:\n  protection: ").append(protection).append('\n');
                 }
             }

@@ -4,10 +4,12 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.remote.ChunkClientOptions;
 import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.Heartbeat;
 import io.coffer.common.metadata.remote.HeartbeatSender;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.time.ClusterClock;
@@ -93,10 +95,15 @@ final class DataserverProcess implements RoleProcess {
             metadata.watch().listen(map -> server.dismiss(map.removed().keySet()));
             server.dismiss(metadata.watch().current().removed().keySet());
             opened.add(() -> server.drain(DRAIN_TIMEOUT));
+            Node self = node.node(reachedAt, "");
             opened.add(HeartbeatSender.start(
-                            metadata, node.identity().node(), data::disks, clock, surroundings.dismissal()::tell))
+                            metadata,
+                            millis -> new Heartbeat(
+                                    self.id(), data.disks(), millis, KnownVersions.OWN, Optional.of(self)),
+                            clock,
+                            surroundings.dismissal()::tell))
                     .awaitAnswer();
-            register(registration, node.node(reachedAt, ""));
+            opened.add(Presence.register(self, metadata.watch()::current, () -> register(registration, self)));
             RunningRepair repair = opened.add(data.startRepair(
                     node.identity().node(),
                     stores,
@@ -197,8 +204,9 @@ final class DataserverProcess implements RoleProcess {
         });
     }
 
+    /** It waits without a limit: during a restore, which lists its disks and may take hours, nobody takes registrations. */
     private static void register(NodeRegistration registration, Node self) throws StartException, InterruptedException {
-        Waiting.until("can't register: no metaserver answers", () -> {
+        Waiting.withoutLimit("not registered yet: no metaserver answers, or the metadata are being restored", () -> {
             try {
                 return Optional.of(registration.run(self));
             } catch (RefusedException | ChunkException e) {

@@ -105,7 +105,11 @@ final class GatewayProcess implements RoleProcess {
             this.s3 = opened.add(endpoints.listen(config.s3(), gateway, loops));
             metrics.observe("s3", s3);
             metrics.observe("admin", admin);
-            Registration.of(metadata, clock, random).register(node.node(reachedAt.toString(), ""));
+            Node self = node.node(reachedAt.toString(), "");
+            opened.add(Presence.register(
+                    self,
+                    metadata.watch()::current,
+                    () -> Registration.of(metadata, clock, random).register(self)));
             Waiting.until(
                     "there are no volumes to write to: too few dataservers are there",
                     () -> notReady(metadata.watch().current()).isEmpty() ? Optional.of(true) : Optional.empty());

@@ -37,8 +37,8 @@ import java.util.function.Supplier;
  * time passes.
  */
 final class JoinedNode implements AutoCloseable {
-    private static final String LOCK = "lock";
-    private static final String KEYS = "keys";
+    static final String LOCK = "lock";
+    static final String KEYS = "keys";
     private static final int MAX_TOKEN_BYTES = 4096;
 
     /** How long a start goes on asking metaservers that don't answer: a whole cluster may be starting. */
@@ -139,8 +139,7 @@ final class JoinedNode implements AutoCloseable {
         FileSystem.Lock lock = null;
         boolean opened = false;
         try {
-            String path = new File(config.directory()).getCanonicalPath();
-            FileSystem directory = RealFileSystem.at("/").subdirectory(path.substring(1));
+            FileSystem directory = config.files();
             directory.createDirectories(KEYS);
             lock = directory.lock(LOCK);
             NodeIdentity identity = entry.enter(directory.subdirectory(KEYS));
@@ -225,6 +224,10 @@ final class JoinedNode implements AutoCloseable {
 
     /** Connections to metaservers, with this node's certificate. */
     Connector connector() {
+        return connector(tls);
+    }
+
+    static Connector connector(ClusterTls tls) {
         return address -> Grpc.newChannelBuilder(address, tls.channel(Node.Role.METASERVER));
     }
 

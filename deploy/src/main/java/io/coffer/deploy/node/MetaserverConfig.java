@@ -4,7 +4,10 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.server.ServerConfig;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The configuration of {@code coffer metaserver}. docs/operations/configure.md explains each key.
@@ -38,6 +41,13 @@ public record MetaserverConfig(
                 new ServerConfig.Tracing(),
                 new ServerConfig.Lifecycle(),
                 new ServerConfig.Recovery());
+    }
+
+    /** The hosts at which others reach it, which its certificate names. */
+    List<String> hosts() throws UnknownHostException {
+        return Stream.of(rpc.reachedAt().host(), raft.reachedAt().host())
+                .distinct()
+                .toList();
     }
 
     /**

@@ -11,11 +11,16 @@ import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.remote.MetaserverProbe;
 import io.coffer.common.rpc.CertificateAuthority;
+import io.coffer.common.rpc.Removal;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.common.unit.DataSize;
+import io.coffer.deploy.backup.BackupSource;
+import io.coffer.deploy.backup.BackupWorker;
+import io.coffer.deploy.server.CofferServer;
 import io.coffer.deploy.server.Endpoints;
 import io.coffer.deploy.server.Metrics;
 import io.coffer.deploy.server.RootCredentials;
@@ -49,13 +54,14 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** {@code coffer metaserver}: metadata in Raft groups, the cluster's admin interface, and the door through which nodes join. */
 final class MetaserverProcess implements RoleProcess {
     private static final Logger LOG = LoggerFactory.getLogger(MetaserverProcess.class);
-    private static final String META = "meta";
+    static final String META = "meta";
     private static final long ADMIN_BUFFER_BYTES = 4L << 20;
 
     private final Opened opened = new Opened();
@@ -75,13 +81,7 @@ final class MetaserverProcess implements RoleProcess {
         try {
             opened.add(TraceSender.start(
                     config.tracing(), "coffer-metaserver", config.node().name()));
-            List<String> hosts = List.of(
-                            config.rpc().reachedAt().host(),
-                            config.raft().reachedAt().host())
-                    .stream()
-                    .distinct()
-                    .toList();
-            JoinedNode node = opened.add(enter(hosts, surroundings.clock(), random));
+            JoinedNode node = opened.add(enter(config.hosts(), surroundings.clock(), random));
             MetaServer meta = opened.add(open(node, raft, random));
             checkRaftAddress(meta, node.identity().node(), raft);
             ClusterKey key = node.clusterKey();
@@ -95,6 +95,9 @@ final class MetaserverProcess implements RoleProcess {
                     surroundings.dismissal()::tell,
                     random);
             node.follow(meta.watch()::current);
+            Thread asking =
+                    Thread.ofVirtual().name("removal-check").start(() -> endIfRemoved(node, surroundings.dismissal()));
+            opened.add(asking::interrupt);
             RemoteChunkStores stores = opened.add(new RemoteChunkStores(
                     meta.watch()::current,
                     new RemoteChunkStores.Caller(
@@ -141,6 +144,8 @@ final class MetaserverProcess implements RoleProcess {
                     () -> List.of(policy),
                     Background.Pace.DEFAULT,
                     config.lifecycle().pace());
+            metrics.observe(opened.add(BackupWorker.start(
+                    backupSource(node, meta, key), gateway.backups(), meta.watch()::current, meta.clock())));
             ServerConfig.S3 bounds = new ServerConfig.S3();
             this.endpoints = Endpoints.of(
                     new ServerConfig.Tls(), config.admin().address(), node.keys(), bounds.maxConnections());
@@ -170,6 +175,28 @@ final class MetaserverProcess implements RoleProcess {
                         random,
                         keys -> foundation(keys, clock, random).found(hosts).identity())
                 : JoinedNode.join(config.node(), Node.Role.METASERVER, hosts, clock, random);
+    }
+
+    /** The authority is in the system group, and a restored metaserver gets an identity of its own, so the cluster's key is all that a backup needs. */
+    private BackupSource backupSource(JoinedNode node, MetaServer meta, ClusterKey key) {
+        return new BackupSource(
+                meta,
+                new MetaServerIdentity(
+                        node.identity().cluster(), node.identity().node()),
+                CofferServer.version(),
+                List.of(config.node().directory()),
+                () -> new TreeMap<>(Map.of(BackupSource.CLUSTER_KEY, key.bytes())));
+    }
+
+    /** Former metaservers that come back after a restore may elect a leader among themselves, and then their heartbeats never reach a server that knows better. */
+    private void endIfRemoved(JoinedNode node, Dismissal dismissal) {
+        for (String other : node.seeds()) {
+            if (!other.equals(reachedAt)
+                    && MetaserverProbe.ask(node.connector(), other) == MetaserverProbe.Finding.CALLER_REMOVED) {
+                dismissal.tell(Removal.text(node.identity().node()));
+                return;
+            }
+        }
     }
 
     /** How nodes get their certificates, at any metaserver. */

@@ -1,6 +1,10 @@
 package io.coffer.deploy.node;
 
 import io.coffer.common.config.HostPort;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.RealFileSystem;
+import java.io.File;
+import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -39,5 +43,16 @@ public record NodeConfig(
         if (!token.isEmpty() && !tokenFile.isEmpty()) {
             throw new IllegalArgumentException("give token or token-file, not both");
         }
+    }
+
+    /** The process' directory, whether it exists or not. */
+    FileSystem files() throws IOException {
+        return RealFileSystem.at("/")
+                .subdirectory(new File(directory).getCanonicalPath().substring(1));
+    }
+
+    /** Where its identity and keys are. */
+    public FileSystem keys() throws IOException {
+        return files().subdirectory(JoinedNode.KEYS);
     }
 }

@@ -21,6 +21,8 @@ import io.coffer.dataserver.disk.DiskRefusedException;
 import io.coffer.dataserver.repair.RepairEngine;
 import io.coffer.dataserver.repair.RepairQueue;
 import io.coffer.dataserver.repair.RunningRepair;
+import io.coffer.deploy.backup.BackupSource;
+import io.coffer.deploy.backup.BackupWorker;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.auth.SecretSealer;
 import io.coffer.gateway.error.RequestException;
@@ -143,7 +145,7 @@ public final class CofferServer implements AutoCloseable {
                     node -> node.equals(identity.node()) ? Optional.of(data.chunkStore()) : Optional.empty();
             String policy = policy();
             ClusterBootstrap.Ready ready = new ClusterBootstrap(meta.client(), WallClock.SYSTEM, secure)
-                    .run(identity.cluster(), new Node(identity.node(), LOCATION, ""), data.disks(), policy);
+                    .run(identity.cluster(), node(identity), data.disks(), policy);
 
             BufferPool buffers = BufferPool.ofTotalBytes(
                     BufferPool.DEFAULT_BUFFER_BYTES, config.memory().buffers().bytes());
@@ -200,10 +202,13 @@ public final class CofferServer implements AutoCloseable {
             }
             open(MetadataMarks.start(meta, directories.all()));
             directories.founded();
-            MetadataBackups backups =
-                    open(MetadataBackups.start(meta, directories, identity.cluster(), group, WallClock.SYSTEM));
-            metrics.observe(backups);
-            gateway.admin().offer(backups);
+            BackupSource source = new BackupSource(
+                    meta,
+                    new MetaServerIdentity(identity.cluster(), identity.node()),
+                    version(),
+                    config.directories(),
+                    directories.first()::belongings);
+            metrics.observe(open(BackupWorker.start(source, gateway.backups(), () -> map(gateway), WallClock.SYSTEM)));
             this.admin = open(
                     endpoints.listen("admin", config.admin().address(), gateway.admin(), HttpErrorRenderer.PLAIN_TEXT));
             this.s3 = open(endpoints.listen(config.s3(), gateway));
@@ -335,6 +340,11 @@ public final class CofferServer implements AutoCloseable {
         return directories.all().stream()
                 .map(directory -> DiskConfig.of(directory.pathOf(StoreDirectory.DISK), identity.node(), known))
                 .toList();
+    }
+
+    /** The store as its cluster map has it. */
+    static Node node(StoreDirectory.Identity identity) {
+        return new Node(identity.node(), LOCATION, "");
     }
 
     /** Whether the loss of any directory would leave all metadata. */

@@ -6,6 +6,7 @@ import io.coffer.common.io.BufferPool;
 import io.coffer.dataserver.DataServer;
 import io.coffer.dataserver.repair.RepairEngine;
 import io.coffer.dataserver.rpc.ChunkServer;
+import io.coffer.deploy.backup.BackupWorker;
 import io.coffer.deploy.server.FigureTable.Figure;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.http.HttpServer;
@@ -50,14 +51,19 @@ public final class Metrics implements AutoCloseable {
         add(figures::disks, DataFigures.DISK);
     }
 
-    void observe(MetadataBackups backups) {
+    public void observe(BackupWorker backups) {
         one(() -> backups, BACKUPS);
     }
 
-    private static final List<Figure<MetadataBackups>> BACKUPS = List.of(Figure.gauge(
-            "coffer.backup.age.seconds",
-            "Since the newest backup of the metadata that is whole; NaN without one",
-            MetadataBackups::ageSeconds));
+    private static final List<Figure<BackupWorker>> BACKUPS = List.of(
+            Figure.gauge(
+                    "coffer.backup.age.seconds",
+                    "Since the newest backup of the metadata that is whole; NaN without one",
+                    BackupWorker::ageSeconds),
+            Figure.gauge(
+                    "coffer.backup.overdue",
+                    "1 if the newest backup of the metadata is too old",
+                    backups -> backups.isOverdue() ? 1 : 0));
 
     public void observe(RepairEngine repair) {
         one(() -> repair, DataFigures.REPAIR);

@@ -146,9 +146,14 @@ public record RootCredentials(String accessKey, String secretKey, boolean made) 
     private static RootCredentials make(FileSystem keys, SecureRandom random) throws IOException {
         RootCredentials made =
                 new RootCredentials(text(UPPER, ACCESS_LENGTH, random), text(ANY, SECRET_LENGTH, random), true);
-        String content = "access-key: " + made.accessKey + "\nsecret-key: " + made.secretKey + "\n";
-        keys.replace(FILE, content.getBytes(StandardCharsets.UTF_8));
+        made.save(keys);
         return made;
+    }
+
+    /** Keeps the pair in a directory of keys. */
+    public void save(FileSystem keys) throws IOException {
+        String content = "access-key: " + accessKey + "\nsecret-key: " + secretKey + "\n";
+        keys.replace(FILE, content.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Deletes this pair, which a start has made that failed; leaves any other one. */

@@ -1,6 +1,5 @@
 package io.coffer.deploy.server;
 
-import io.coffer.common.backup.BackupException;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
@@ -141,16 +140,6 @@ final class StoreDirectories {
     /** Whether the store is founded now. */
     boolean isNew() {
         return choice == null;
-    }
-
-    /** Refuses a place for backups in one of them: a store doesn't start with files that aren't its own, and the backups would be lost with it. */
-    void requireOutside(String place) throws IOException {
-        for (StoreDirectory directory : all) {
-            if (directory.contains(place)) {
-                throw new BackupException(place + " is in a directory of the store, " + directory.path()
-                        + ": take another place for backups, best on another disk");
-            }
-        }
     }
 
     List<StoreDirectory> all() {

@@ -306,17 +306,6 @@ final class StoreDirectory {
         return files.subdirectory(name);
     }
 
-    /** Whether a path leads here, or to anything inside. */
-    boolean contains(String place) throws IOException {
-        File here = new File(path).getCanonicalFile();
-        for (File at = new File(place).getCanonicalFile(); at != null; at = at.getParentFile()) {
-            if (at.equals(here)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     String path() {
         return path;
     }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
 import io.coffer.deploy.admin.AdminCommand;
+import io.coffer.deploy.node.RestoreCommand;
 import io.coffer.deploy.server.CofferServer;
-import io.coffer.deploy.server.RestoreCommand;
 import io.coffer.deploy.server.ServerConfig;
 import io.coffer.gateway.request.QueryParameters;
 import java.io.PrintWriter;
@@ -95,12 +95,16 @@ final class RestoredStoreTest {
 
     @Test
     void aBackupCanBeRestoredAgainAfterTheStoreHasGoneOnFromIt() throws Exception {
-        assertThat(restore()).startsWith("0 ").contains("0 of 1 objects");
+        assertThat(restore())
+                .startsWith("0 ")
+                .contains("Nothing of the backup is lost (objects and older versions: 1)");
         try (CofferServer server = start()) {
             send(server, "PUT", "later", OBJECT);
         }
         Files.move(data.resolve("meta"), temp.resolve("lost again"));
-        assertThat(restore()).startsWith("0 ").contains("0 of 1 objects", "are not in the backup");
+        assertThat(restore())
+                .startsWith("0 ")
+                .contains("Nothing of the backup is lost (objects and older versions: 1)", "are not in the backup");
         try (CofferServer server = start()) {
             assertThat(send(server, "GET", "object", new byte[0])).isEqualTo(OBJECT);
         }
@@ -111,7 +115,9 @@ final class RestoredStoreTest {
         Path keys = data.resolve("keys");
         Files.move(keys, temp.resolve("keys"));
         Files.createFile(keys);
-        assertThat(restore()).startsWith("1 ").contains("0 of 1 objects");
+        assertThat(restore())
+                .startsWith("1 ")
+                .contains("Nothing of the backup is lost (objects and older versions: 1)");
         Files.delete(keys);
         Files.move(temp.resolve("keys"), keys);
         assertThat(data.resolve("meta")).doesNotExist();

@@ -20,22 +20,24 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedDeque;
 
 /** A metaserver, a dataserver and a gateway, wired as their own processes would be, over the network, in this one. */
 final class SmallCluster implements AutoCloseable {
-    private static final String ACCESS_KEY = "AKIACOFFERTEST000000";
-    private static final String SECRET_KEY = "a-secret-for-tests";
+    static final String ACCESS_KEY = "AKIACOFFERTEST000000";
+    static final String SECRET_KEY = "a-secret-for-tests";
     private static final Map<String, String> ENVIRONMENT =
             Map.of("COFFER_ROOT_ACCESS_KEY", ACCESS_KEY, "COFFER_ROOT_SECRET_KEY", SECRET_KEY);
 
-    private final Deque<RoleProcess> processes = new ArrayDeque<>();
+    private final Deque<RoleProcess> processes = new ConcurrentLinkedDeque<>();
+    private final Map<String, HostPort> ports = new HashMap<>();
     private final Set<Integer> taken = new HashSet<>();
     private final HttpClient http = HttpClient.newHttpClient();
     private final RequestSigner signer = new RequestSigner(ACCESS_KEY, Secret.of(SECRET_KEY), "us-east-1", "s3");
@@ -53,6 +55,7 @@ final class SmallCluster implements AutoCloseable {
     private final HostPort dataserverAdmin = free();
     private final HostPort gatewayAdmin = free();
     private boolean readFiles;
+    private Map<String, String> environment = ENVIRONMENT;
     private Runnable dismissal = () -> {};
     private WallClock clock = WallClock.SYSTEM;
     private URI s3 = URI.create("http://nowhere");
@@ -83,20 +86,42 @@ final class SmallCluster implements AutoCloseable {
         }
     }
 
-    void startMetaserver() throws Exception {
-        processes.push(MetaserverProcess.start(metaserver(), surroundings()));
+    RoleProcess startMetaserver() throws Exception {
+        return keep(MetaserverProcess.start(metaserver(), surroundings()));
+    }
+
+    /** A further metaserver, which has the same ports at each start. */
+    RoleProcess startMetaserver(String name, String token) throws Exception {
+        return startMetaserver(node(name, token), port(name + " rpc"), port(name + " raft"), port(name + " admin"));
+    }
+
+    private RoleProcess keep(RoleProcess started) {
+        processes.push(started);
+        return started;
+    }
+
+    private HostPort port(String use) throws IOException {
+        if (!ports.containsKey(use)) {
+            ports.put(use, free());
+        }
+        return ports.get(use);
     }
 
     /** One more; returns it, to be stopped before the others. */
     RoleProcess startSecondMetaserver(String token) throws Exception {
+        return startMetaserver(node("meta-2", token), secondRpc, secondRaft, secondAdmin);
+    }
+
+    private RoleProcess startMetaserver(NodeConfig node, HostPort rpcAt, HostPort raftAt, HostPort adminAt)
+            throws Exception {
         MetaserverConfig first = metaserver();
         RoleProcess started = MetaserverProcess.start(
                 new MetaserverConfig(
-                        node("meta-2", token),
+                        node,
                         false,
-                        new Listen(secondRpc, ""),
-                        new Listen(secondRaft, ""),
-                        new ServerConfig.Admin(secondAdmin),
+                        new Listen(rpcAt, ""),
+                        new Listen(raftAt, ""),
+                        new ServerConfig.Admin(adminAt),
                         first.founding(),
                         first.liveness(),
                         first.memory(),
@@ -104,8 +129,7 @@ final class SmallCluster implements AutoCloseable {
                         first.lifecycle(),
                         first.recovery()),
                 surroundings());
-        processes.push(started);
-        return started;
+        return keep(started);
     }
 
     /** Where nodes join at the second metaserver. */
@@ -118,8 +142,15 @@ final class SmallCluster implements AutoCloseable {
     }
 
     /** @param token empty for none */
-    void startDataserver(String token) throws Exception {
-        processes.push(DataserverProcess.start(dataserver(token), surroundings()));
+    RoleProcess startDataserver(String token) throws Exception {
+        return keep(DataserverProcess.start(
+                dataserver(node("data", token), "disk", chunks, dataserverAdmin), surroundings()));
+    }
+
+    /** A further dataserver, which has the same ports at each start. */
+    RoleProcess startDataserver(String name, String token) throws Exception {
+        return keep(DataserverProcess.start(
+                dataserver(node(name, token), name + "-disk", port(name), port(name + " admin")), surroundings()));
     }
 
     /** @param token empty for none */
@@ -130,7 +161,7 @@ final class SmallCluster implements AutoCloseable {
     }
 
     private Surroundings surroundings() {
-        return new Surroundings(ENVIRONMENT, clock, new Dismissal(dismissal));
+        return new Surroundings(environment, clock, new Dismissal(dismissal));
     }
 
     /** What ends the processes that start from now on, when they are told that they are no nodes any more. */
@@ -141,6 +172,11 @@ final class SmallCluster implements AutoCloseable {
     /** Gateways that start from now on read the dataserver's files; the others ask it for bytes. */
     void readFiles() {
         readFiles = true;
+    }
+
+    /** Processes that start from now on aren't told the root account's key pair. */
+    void forgetRootKeys() {
+        environment = Map.of();
     }
 
     /** Stops what was started last. */
@@ -171,7 +207,7 @@ final class SmallCluster implements AutoCloseable {
         return List.of(rpc, chunks, s3Address);
     }
 
-    private MetaserverConfig metaserver() throws IOException {
+    MetaserverConfig metaserver() throws IOException {
         MetaserverConfig defaults = new MetaserverConfig();
         return new MetaserverConfig(
                 node("meta", ""),
@@ -187,13 +223,13 @@ final class SmallCluster implements AutoCloseable {
                 defaults.recovery());
     }
 
-    private DataserverConfig dataserver(String token) {
+    private DataserverConfig dataserver(NodeConfig node, String disk, HostPort chunksAt, HostPort adminAt) {
         DataserverConfig defaults = new DataserverConfig();
         return new DataserverConfig(
-                node("data", token),
-                List.of(directory.resolve("disk").toString()),
-                new Listen(chunks, ""),
-                new ServerConfig.Admin(dataserverAdmin),
+                node,
+                List.of(directory.resolve(disk).toString()),
+                new Listen(chunksAt, ""),
+                new ServerConfig.Admin(adminAt),
                 defaults.scrubPeriod(),
                 defaults.crossCheckPeriod(),
                 defaults.repair(),

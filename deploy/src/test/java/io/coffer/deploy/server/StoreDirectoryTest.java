@@ -3,7 +3,6 @@ package io.coffer.deploy.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.backup.BackupException;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.seal.ClusterKey;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -37,22 +35,6 @@ class StoreDirectoryTest {
     }
 
     /** The next start would refuse the store for the files of the backup, and a lost disk would take both. */
-    @Test
-    void noBackupGoesIntoADirectoryOfTheStore() throws Exception {
-        String one = temp.resolve("one").toString();
-        Path two = Files.createDirectory(temp.resolve("two"));
-        Path link = Files.createSymbolicLink(temp.resolve("link"), two);
-        StoreDirectories store = StoreDirectories.at(List.of(one, two.toString()));
-        for (String place : List.of(one, one + "/backups", one + "/../two/a/b", link + "/backups")) {
-            assertThatThrownBy(() -> store.requireOutside(place))
-                    .as(place)
-                    .isInstanceOf(BackupException.class)
-                    .hasMessageContaining("is in a directory of the store");
-        }
-        store.requireOutside(one + "-backups");
-        store.requireOutside(temp.toString());
-    }
-
     @Test
     void aDamagedIdentityIsRefused() throws Exception {
         Files.writeString(temp.resolve("store"), "coffer-store: 3\n");

@@ -33,7 +33,7 @@ public final class AccountKeys {
     private static final String SECRET_ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
 
     /** The description that tells the key given at the start from those made later. */
-    private static final String ROOT_KEY = "root credentials";
+    public static final String ROOT_KEY = "root credentials";
 
     /** Ids are random; more collisions than this in a row are something else. */
     private static final int MAX_ATTEMPTS = 5;

@@ -1,5 +1,6 @@
 package io.coffer.gateway.admin;
 
+import io.coffer.common.backup.BackupException;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -49,7 +50,7 @@ final class AdminOperations {
     @FunctionalInterface
     interface Operation {
         @Nullable
-        Object run(AdminRequest request) throws AdminException, RefusedException, RequestException;
+        Object run(AdminRequest request) throws BackupException, AdminException, RefusedException, RequestException;
     }
 
     // Accounts

@@ -46,6 +46,15 @@ record AdminRequest(Identity.Signed who, List<String> path, QueryParameters quer
         return value != null && value.asBoolean();
     }
 
+    /** A whole number of the body's object; 0 when it isn't there. */
+    int count(String name) throws AdminException {
+        JsonNode value = object().get(name);
+        if (value != null && !(value.isInt() && value.asInt() >= 0)) {
+            throw AdminException.invalid("'" + name + "' must be a whole number that is not negative");
+        }
+        return value == null ? 0 : value.asInt();
+    }
+
     private JsonNode object() throws AdminException {
         JsonNode object;
         try {

@@ -1,5 +1,7 @@
 package io.coffer.gateway.admin;
 
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
@@ -56,7 +58,6 @@ public final class AdminService implements ExchangeHandler {
 
     private final Parts parts;
     private final HealthService health;
-    private final BackupOperations backups;
     private final List<Route> routes;
 
     /** Made when the first document is written: most processes are never asked. */
@@ -82,6 +83,7 @@ public final class AdminService implements ExchangeHandler {
             NewBuckets newBuckets,
             KeyStore keys,
             KeyRewraps rewraps,
+            BackupJobs backups,
             Supplier<Optional<String>> readiness,
             BooleanSupplier copied,
             Supplier<String> metrics,
@@ -108,7 +110,7 @@ public final class AdminService implements ExchangeHandler {
     public AdminService(Parts parts) {
         this.parts = parts;
         this.health = new HealthService(parts.readiness(), parts.metrics());
-        this.backups = new BackupOperations(parts.metadata());
+        BackupOperations backups = new BackupOperations(parts);
         AdminOperations operations = new AdminOperations(parts);
         AccountBlockOperations blocks =
                 new AccountBlockOperations(operations, new AccountBlocks(parts.metadata(), parts.clock()));
@@ -118,7 +120,7 @@ public final class AdminService implements ExchangeHandler {
         ClusterOperations cluster = new ClusterOperations(parts, disks, orphans, backups);
         TokenOperations tokens = new TokenOperations(parts);
         MasterKeyOperations masterKeys = new MasterKeyOperations(parts, operations);
-        UpgradeOperations upgrades = new UpgradeOperations(parts.metadata(), parts.copied());
+        UpgradeOperations upgrades = new UpgradeOperations(parts.metadata(), parts.copied(), backups::health);
         this.routes = List.of(
                 route("GET", "accounts", operations::listAccounts),
                 route("POST", "accounts", operations::createAccount),
@@ -156,6 +158,9 @@ public final class AdminService implements ExchangeHandler {
                 route("DELETE", "orphans/*", orphans::delete),
                 route("GET", "backup", backups::get),
                 route("POST", "backup", backups::create),
+                route("GET", "backup/schedule", backups::getSchedule),
+                route("PUT", "backup/schedule", backups::putSchedule),
+                route("DELETE", "backup/schedule", backups::deleteSchedule),
                 route("GET", "volumes", cluster::listVolumes),
                 route("GET", "repair", cluster::repairStatus),
                 route("GET", "kms/keys", masterKeys::list),
@@ -171,11 +176,6 @@ public final class AdminService implements ExchangeHandler {
                 route("GET", "upgrade/check", upgrades::check),
                 route("POST", "upgrade/finish", upgrades::finish),
                 route("GET", "status", cluster::status));
-    }
-
-    /** Offers backups from now on. */
-    public void offer(Backups made) {
-        backups.offer(made);
     }
 
     private static Route route(String method, String pattern, AdminOperations.Operation operation) {
@@ -209,6 +209,8 @@ public final class AdminService implements ExchangeHandler {
                     requestId);
         } catch (RefusedException e) {
             answer = failure(AdminException.of(e), requestId);
+        } catch (BackupException e) {
+            answer = failure(new AdminException(503, "ServiceUnavailable", String.valueOf(e.getMessage())), requestId);
         } catch (RequestBodyException e) {
             answer = failure(AdminException.invalid("the body didn't arrive: " + e.getMessage()), requestId);
         } catch (IOException | RuntimeException e) {

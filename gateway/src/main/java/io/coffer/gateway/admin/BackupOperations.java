@@ -1,44 +1,57 @@
 package io.coffer.gateway.admin;
 
-import io.coffer.common.metadata.Refusal;
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.ExpiryRule;
+import io.coffer.common.backup.job.BackupHealth;
+import io.coffer.common.backup.job.BackupJob;
+import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.common.backup.job.BackupOrder;
+import io.coffer.common.backup.job.BackupSchedule;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.unit.Durations;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
-import java.time.Instant;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Backups of the metadata in the admin interface. Thread-safe. */
+/** Backups of the metadata in the admin interface. It only takes orders: a metaserver carries them out. Thread-safe. */
 final class BackupOperations {
     private final MetadataService metadata;
-    private volatile @Nullable Backups backups;
+    private final BackupJobs jobs;
+    private final InstantSource clock;
 
-    BackupOperations(MetadataService metadata) {
-        this.metadata = metadata;
+    BackupOperations(AdminService.Parts parts) {
+        this.metadata = parts.metadata();
+        this.jobs = parts.backups();
+        this.clock = parts.clock();
     }
 
-    /** @param offered by the process that has the metadata */
-    void offer(Backups offered) {
-        backups = offered;
-    }
-
+    /** @param node the metaserver that writes it; empty in a store of one process */
     record ListedBackup(
             String id,
+            long job,
             String location,
+            String node,
             String state,
             String begun,
             long bytes,
             long totalBytes,
             long newBytes,
             String problem) {
-        static ListedBackup of(Backups.Progress progress) {
+        static ListedBackup of(BackupJob job, ClusterMap map) {
+            BackupJob.Progress progress = job.progress();
             return new ListedBackup(
-                    progress.id(),
-                    progress.location(),
-                    progress.state().name(),
-                    Instant.ofEpochMilli(progress.begunMillis()).toString(),
+                    progress.backup(),
+                    job.number(),
+                    job.order().location(),
+                    map.groups().isEmpty() ? "" : ClusterJson.name(map, job.node()),
+                    (progress.hasEnded() ? progress.state() : BackupJob.State.RUNNING).name(),
+                    ClusterJson.time(job.begunMillis()),
                     progress.bytes(),
                     progress.totalBytes(),
                     progress.newBytes(),
@@ -46,55 +59,101 @@ final class BackupOperations {
         }
     }
 
-    /** When the newest backup was made that is whole; empty if there is none. */
-    String newest() throws RefusedException, RequestException {
+    record ListedSchedule(
+            String location, String node, boolean encrypted, String every, int last, int days, String next) {
+        static ListedSchedule of(BackupSchedule schedule) {
+            BackupOrder order = schedule.order();
+            return new ListedSchedule(
+                    order.location(),
+                    order.node(),
+                    !order.key().isEmpty(),
+                    Durations.print(schedule.every()),
+                    schedule.keep().last(),
+                    schedule.keep().days(),
+                    ClusterJson.time(schedule.nextMillis()));
+        }
+    }
+
+    /** For the status, which is needed most when something is wrong: what can't be read is a problem in it, and no failure. */
+    BackupHealth health() {
         try {
-            long last = BackupNotes.decode(metadata.ask(new ClusterQuery.GetDocument(BackupNotes.NAME))
-                            .value())
-                    .lastMillis();
-            return last == 0 ? "" : Instant.ofEpochMilli(last).toString();
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
-                return "";
-            }
-            throw e;
+            return jobs.health();
+        } catch (BackupException e) {
+            return new BackupHealth(0, false, String.valueOf(e.getMessage()));
         }
     }
 
-    private Backups required() throws AdminException {
-        Backups known = backups;
-        if (known == null) {
-            throw new AdminException(
-                    409, "ManyProcesses", "only the metadata of a store of one process can be backed up");
-        }
-        return known;
+    Object create(AdminRequest request) throws AdminException, RefusedException, RequestException, BackupException {
+        BackupOrder order = order(request, request.flag("takeOver"));
+        ClusterMap map = map();
+        BackupJob job = jobs.begin(order, writerOf(order, map))
+                .orElseThrow(() -> new AdminException(
+                        409, "BackupRunning", "another backup is under way: wait until it has ended"));
+        return ListedBackup.of(job, map);
     }
 
-    Object create(AdminRequest request) throws AdminException {
-        Backups known = required();
-        if (!known.begin(new Backups.Order(
+    /** The last backup that was begun, whether it has ended or not. */
+    Object get(AdminRequest request) throws AdminException, RefusedException, RequestException, BackupException {
+        return ListedBackup.of(
+                jobs.agenda()
+                        .job()
+                        .orElseThrow(() -> new AdminException(404, "NoSuchBackup", "no backup has been begun")),
+                map());
+    }
+
+    Object getSchedule(AdminRequest request) throws AdminException, BackupException {
+        return ListedSchedule.of(jobs.agenda()
+                .schedule()
+                .orElseThrow(() -> new AdminException(404, "NoSuchSchedule", "no backups are scheduled")));
+    }
+
+    Object putSchedule(AdminRequest request)
+            throws AdminException, RefusedException, RequestException, BackupException {
+        BackupOrder order = order(request, false);
+        BackupSchedule schedule;
+        try {
+            Duration every = BackupSchedule.parseInterval(request.required("every"));
+            ExpiryRule keep = new ExpiryRule(request.count("last"), request.count("days"));
+            schedule = new BackupSchedule(
+                    order, every, keep, Math.max(clock.millis(), jobs.health().lastMillis() + every.toMillis()));
+        } catch (IllegalArgumentException e) {
+            throw AdminException.invalid(String.valueOf(e.getMessage()));
+        }
+        writerOf(order, map());
+        jobs.schedule(Optional.of(schedule));
+        return ListedSchedule.of(schedule);
+    }
+
+    @Nullable
+    Object deleteSchedule(AdminRequest request) throws BackupException {
+        jobs.schedule(Optional.empty());
+        return null;
+    }
+
+    private static BackupOrder order(AdminRequest request, boolean takeOver) throws AdminException {
+        return new BackupOrder(
                 request.required("location"),
                 request.optional("key"),
-                request.flag("takeOver"),
+                takeOver,
                 request.optional("endpoint"),
                 request.optional("region"),
                 request.optional("accessKey"),
-                request.optional("secretKey")))) {
-            throw new AdminException(409, "BackupRunning", "the backup before hasn't ended");
-        }
-        return last(known);
+                request.optional("secretKey"),
+                request.optional("node"));
     }
 
-    /** The last one, under way or not. */
-    Object get(AdminRequest request) throws AdminException {
-        return last(required());
+    private NodeId writerOf(BackupOrder order, ClusterMap map) throws AdminException, BackupException {
+        return jobs.agenda()
+                .writerOf(order, map)
+                .orElseThrow(() -> new AdminException(
+                        404,
+                        "NoSuchNode",
+                        order.node().isEmpty()
+                                ? "no metaserver is up"
+                                : "no metaserver called '" + order.node() + "' is up"));
     }
 
-    private static Object last(Backups known) throws AdminException {
-        Optional<Backups.Progress> last = known.last();
-        if (last.isEmpty()) {
-            throw new AdminException(404, "NoSuchBackup", "no backup was begun since the start of the server");
-        }
-        return ListedBackup.of(last.get());
+    private ClusterMap map() throws RefusedException, RequestException {
+        return metadata.ask(new ClusterQuery.GetClusterMap()).map();
     }
 }

@@ -137,6 +137,8 @@ final class ClusterJson {
             long freeBytes,
             long heldOrphanBytes,
             String lastBackup,
+            boolean backupOverdue,
+            String backupProblem,
             List<DiskOperations.ListedDisk> troubledDisks) {}
 
     static String roleName(Node.Role role) {

@@ -1,5 +1,6 @@
 package io.coffer.gateway.admin;
 
+import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
@@ -176,6 +177,7 @@ final class ClusterOperations {
         ClusterId cluster = metadata.ask(new ClusterQuery.GetClusterId()).cluster();
         List<Disk> now = disks.now(map);
         String notReady = parts.readiness().get().orElse("");
+        BackupHealth backup = backups.health();
         return new ClusterJson.Status(
                 parts.version(),
                 cluster == null ? "" : cluster.toString(),
@@ -199,7 +201,9 @@ final class ClusterOperations {
                 sum(now, Disk::totalBytes),
                 sum(now, Disk::freeBytes),
                 orphans.held().bytes(),
-                backups.newest(),
+                backup.lastMillis() == 0 ? "" : ClusterJson.time(backup.lastMillis()),
+                backup.overdue(),
+                backup.problem(),
                 disks.troubled(map));
     }
 

@@ -1,5 +1,6 @@
 package io.coffer.gateway.admin;
 
+import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
@@ -19,16 +20,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Upgrades in the admin interface: what would stand in the way of one, how far it is, and its end. Thread-safe. */
 final class UpgradeOperations {
     private final MetadataService metadata;
     private final BooleanSupplier copied;
+    private final Supplier<BackupHealth> backups;
 
     /** @param copied whether every directory of a store of one process has a copy of the metadata */
-    UpgradeOperations(MetadataService metadata, BooleanSupplier copied) {
+    UpgradeOperations(MetadataService metadata, BooleanSupplier copied, Supplier<BackupHealth> backups) {
         this.metadata = metadata;
         this.copied = copied;
+        this.backups = backups;
     }
 
     /**
@@ -42,8 +46,8 @@ final class UpgradeOperations {
     /** @param knows the versions, such as {@code 1 to 2}; empty from one that wasn't heard */
     record UpgradedNode(String node, String role, String state, String knows) {}
 
-    /** @param obstacles a sentence for each */
-    record Check(boolean ready, List<String> obstacles) {}
+    /** Obstacles and warnings are a sentence each. Warnings leave the cluster ready. */
+    record Check(boolean ready, List<String> obstacles, List<String> warnings) {}
 
     Object status(AdminRequest request) throws RefusedException, RequestException {
         return status();
@@ -119,7 +123,14 @@ final class UpgradeOperations {
             obstacles.add("%d of %d volumes lack copies: wait until they are repaired"
                     .formatted(volumes.volumes() - volumes.healthy(), volumes.volumes()));
         }
-        return new Check(obstacles.isEmpty(), obstacles);
+        BackupHealth backup = backups.get();
+        List<String> warnings = new ArrayList<>();
+        if (backup.overdue()) {
+            obstacles.add("make a backup first: " + backup.problem());
+        } else if (backup.lastMillis() == 0) {
+            warnings.add("there is no backup of the metadata: 'coffer admin backup create' makes one");
+        }
+        return new Check(obstacles.isEmpty(), obstacles, warnings);
     }
 
     private static void checkMembers(ClusterMap map, MetadataGroup group, List<String> obstacles) {

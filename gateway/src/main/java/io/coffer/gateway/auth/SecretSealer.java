@@ -5,12 +5,7 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 
 /** Seals secret access keys with the cluster's key, each for its access key. Thread-safe. */
-public final class SecretSealer {
-    private final Sealer sealer;
-
-    public SecretSealer(Sealer sealer) {
-        this.sealer = sealer;
-    }
+public record SecretSealer(Sealer sealer) {
 
     public ByteBuffer seal(String accessKey, Secret secret) {
         return sealer.seal(accessKey, secret.bytes());

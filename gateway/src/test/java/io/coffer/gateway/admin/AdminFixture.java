@@ -2,6 +2,7 @@ package io.coffer.gateway.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.account.Account;
@@ -59,6 +60,7 @@ abstract class AdminFixture {
     boolean copied = true;
     Optional<X509Certificate> authority = Optional.empty();
     final KeyStore masterKeys = new KeyStore(metadata, RootKeys.NONE, "us-east-1", clock, new SecureRandom());
+    final BackupJobs backups = new BackupJobs(group, sealer.sealer(), clock, random);
     final AdminService service = new AdminService(new AdminService.Parts(
             new RequestIds(clock, () -> random),
             new Authenticator(
@@ -71,6 +73,7 @@ abstract class AdminFixture {
             masterKeys,
             new KeyRewraps(new KeyRewraps.Parts(
                     metadata, new ClusterMapCache(metadata, clock), masterKeys, clock, new SecureRandom(), 1)),
+            backups,
             () -> notReady,
             () -> copied,
             () -> "coffer_up 1\n",

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.deploy.admin.AdminCommand;
-import io.coffer.deploy.server.RestoreCommand;
+import io.coffer.deploy.node.RestoreCommand;
 import io.coffer.it.StoreProcess;
 import io.coffer.rules.Checkout;
 import java.io.IOException;
@@ -69,6 +69,8 @@ class RestoreIT {
                     .lines()
                     .map(String::strip)
                     .filter(line -> line.startsWith("./coffer "))
+                    // ClusterRestoreIT runs the others.
+                    .filter(line -> !line.contains(" --config ") && !line.contains(" cluster "))
                     .forEach(commands::add);
         }
         return commands;
@@ -83,7 +85,7 @@ class RestoreIT {
      */
     private Ended run(Map<String, String> names, String... parts) throws IOException {
         String found = commands().stream()
-                .filter(line -> Stream.of(parts).allMatch(line::contains))
+                .filter(line -> Stream.of(parts).allMatch((line + "\n")::contains))
                 .findFirst()
                 .orElseThrow();
         ran.add(found);
@@ -163,7 +165,7 @@ class RestoreIT {
                 delete(directory.resolve(name));
             }
         }
-        succeeded(restore(one, two.toString()), "0 of ", "are not in the backup, stored from");
+        succeeded(restore(one, two.toString()), "Nothing of the backup is lost", "are not in the backup, stored from");
         try (StoreProcess store = StoreProcess.start(List.of(two, one));
                 S3Client s3 = client(store.s3())) {
             for (String key : before) {
@@ -181,6 +183,11 @@ class RestoreIT {
             succeeded(run(Map.of("ID", id), " delete "));
             assertThat(run(Map.of(), " list ").output()).doesNotContain(id);
             succeeded(run(Map.of(), " expire "));
+            succeeded(backup(store, " schedule ", " --every "), "1 h");
+            succeeded(backup(store, " schedule\n"), backups.toString());
+            succeeded(backup(store, " status"), "DONE");
+            succeeded(backup(store, " --off"));
+            failed(backup(store, " schedule\n"), "no backups are scheduled");
             assertThat(ran).containsAll(commands());
             assertThat(store.stop()).isZero();
         }

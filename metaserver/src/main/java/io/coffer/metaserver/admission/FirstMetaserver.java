@@ -101,7 +101,8 @@ public final class FirstMetaserver {
         return made;
     }
 
-    private NodeIdentity identity(CertificateAuthority authority, List<String> hosts) throws IOException {
+    /** Makes the identity of a new metaserver that holds the authority itself. Nothing is stored. */
+    public NodeIdentity identity(CertificateAuthority authority, List<String> hosts) throws IOException {
         KeyPair pair = CertificateAuthority.newKeys(random);
         PeerIdentity self = new PeerIdentity(authority.cluster(), Node.Role.METASERVER, new NodeId(UUID.randomUUID()));
         try {

@@ -291,7 +291,7 @@ public final class ConsensusGroup implements Proposer {
     }
 
     /** Makes a copy of the state in a new directory, with at least what was acknowledged before the call. The group goes on meanwhile. */
-    void copyState(String newDirectory) throws IOException {
+    public void copyState(String newDirectory) throws IOException {
         machine.copyState(newDirectory);
     }
 

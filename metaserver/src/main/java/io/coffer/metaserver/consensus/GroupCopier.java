@@ -31,7 +31,7 @@ final class GroupCopier implements Retention.Member {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCopier.class);
 
     /** Term, vote and members of a group. */
-    static final List<String> VOTES = List.of("raft-meta", "raft-meta.conf");
+    private static final List<String> VOTES = List.of(StoredGroups.TERM_AND_VOTE, StoredGroups.MEMBERS);
 
     static final int MAX_VOTES_BYTES = 1 << 20;
 

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -326,16 +325,6 @@ public final class RaftNode implements Closeable {
                 return null;
             });
         }
-    }
-
-    /**
-     * Makes an image of every group in a new directory on the same disk, which the caller deletes.
-     *
-     * @return the last entry that each has for sure
-     * @see GroupImages
-     */
-    public SortedMap<GroupId, Long> takeImages(FileSystem images) throws IOException {
-        return GroupImages.take(groups.values(), group -> directoryOf(idOf(group)), images);
     }
 
     /** Has every group take a checkpoint soon and purge its log, to give space back. */

@@ -19,7 +19,8 @@ import org.apache.ratis.server.storage.RaftStorageDirectory;
 public final class StoredGroups {
     private static final Pattern CLOSED_SEGMENT = Pattern.compile("log_\\d+-(\\d+)");
 
-    private static final String TERM_AND_VOTE = "raft-meta";
+    static final String TERM_AND_VOTE = "raft-meta";
+    static final String MEMBERS = "raft-meta.conf";
     private static final int MAX_META_BYTES = 1 << 20;
 
     private StoredGroups() {}

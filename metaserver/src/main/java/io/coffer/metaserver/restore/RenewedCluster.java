@@ -1,6 +1,7 @@
 package io.coffer.metaserver.restore;
 
-import io.coffer.common.cluster.Volume;
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.job.BackupAgenda;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSettings;
@@ -9,6 +10,7 @@ import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.seal.Sealer;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.StoredBucket;
 import io.coffer.metaserver.state.bucket.StoredPartition;
@@ -39,7 +41,7 @@ final class RenewedCluster {
     }
 
     /** Returns the partitions that each bucket group should have, by their ids. */
-    Map<GroupId, Map<Long, StoredPartition>> renew(BackupNotes notes) {
+    Map<GroupId, Map<Long, StoredPartition>> renew(BackupNotes notes, Sealer sealer) throws BackupException {
         Allocators ids = tx.get(ClusterRows.ALLOCATORS, ClusterRows.ALLOCATORS_ROW);
         Allocators given = ids == null ? Allocators.NONE : ids;
         tx.put(
@@ -50,7 +52,7 @@ final class RenewedCluster {
                         after(given.lastPartition()),
                         after(given.lastVolume()),
                         after(given.clusterRevision())));
-        each(ClusterRows.VOLUMES, 'v', (row, volume) -> tx.put(ClusterRows.VOLUMES, row, renewed(volume)));
+
         each(
                 ClusterRows.DOCUMENTS,
                 'x',
@@ -62,6 +64,12 @@ final class RenewedCluster {
         // others.
         put(HeldOrphans.NAME, HeldOrphans.NONE.restoredAt(nowMillis).encode());
         put(BackupNotes.NAME, notes.encode());
+        DocumentReply agenda = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(BackupAgenda.NAME));
+        if (agenda != null) {
+            put(
+                    BackupAgenda.NAME,
+                    BackupAgenda.open(agenda.value(), sealer).withoutJob().seal(sealer));
+        }
         Map<GroupId, Map<Long, StoredPartition>> partitions = new HashMap<>();
         each(BucketRows.BUCKETS, 'b', (row, stored) -> {
             Bucket bucket = renewed(stored.bucket());
@@ -105,12 +113,6 @@ final class RenewedCluster {
         for (int i = 0; i < keys.size(); i++) {
             change.accept(keys.get(i), values.get(i));
         }
-    }
-
-    /** Disks refuse an epoch that is lower than one that they have seen. */
-    private Volume renewed(Volume volume) {
-        return new Volume(
-                volume.id(), after(volume.epoch()), volume.policy(), volume.scheme(), volume.state(), volume.members());
     }
 
     private Bucket renewed(Bucket bucket) {

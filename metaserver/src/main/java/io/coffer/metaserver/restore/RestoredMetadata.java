@@ -1,21 +1,30 @@
 package io.coffer.metaserver.restore;
 
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.SystemGroupQuery;
 import io.coffer.common.metadata.cluster.BackupNotes;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.object.ObjectCommand.PurgePartition;
 import io.coffer.common.metadata.object.PurgedReply;
+import io.coffer.common.seal.Sealer;
 import io.coffer.metaserver.consensus.LogPosition;
+import io.coffer.metaserver.query.MapListener;
+import io.coffer.metaserver.query.SystemGroupQueries;
 import io.coffer.metaserver.rules.BucketGroupRules;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.StoredBucket;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.cluster.ClusterRows;
+import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.store.AppliedIndex;
 import io.coffer.metaserver.store.GroupKind;
 import io.coffer.metaserver.store.GroupStore;
@@ -29,6 +38,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -48,16 +58,23 @@ public final class RestoredMetadata implements AutoCloseable {
     private final StoreResources resources = new StoreResources(CACHE_BYTES, WRITE_BUFFER_BYTES);
     private final Map<GroupId, GroupStore> stores = new TreeMap<>();
 
-    private RestoredMetadata() {}
+    private final GroupStore scratch;
+    private final DiskSurvey survey;
+
+    private RestoredMetadata(String scratchDirectory) {
+        this.scratch = GroupStore.open(scratchDirectory, GroupKind.SYSTEM, resources);
+        this.survey = new DiskSurvey(this, scratch);
+    }
 
     /**
      * Opens the states.
      *
      * @param directories of the groups, the system group among them
+     * @param scratch a new directory, which the caller deletes
      * @throws IOException if one is damaged or from a newer release; the message is for an operator
      */
-    public static RestoredMetadata open(Map<GroupId, String> directories) throws IOException {
-        RestoredMetadata opened = new RestoredMetadata();
+    public static RestoredMetadata open(Map<GroupId, String> directories, String scratch) throws IOException {
+        RestoredMetadata opened = new RestoredMetadata(scratch);
         boolean complete = false;
         try {
             for (Map.Entry<GroupId, String> group : directories.entrySet()) {
@@ -66,6 +83,9 @@ public final class RestoredMetadata implements AutoCloseable {
             }
             if (!opened.stores.containsKey(GroupId.SYSTEM)) {
                 throw new IOException("the backup lacks the system group");
+            }
+            if (!opened.stores.keySet().containsAll(opened.map().groups().keySet())) {
+                throw new IOException("the backup lacks a metadata group");
             }
             complete = true;
             return opened;
@@ -87,7 +107,31 @@ public final class RestoredMetadata implements AutoCloseable {
         return given < now ? now : given + LEAP;
     }
 
-    GroupStore system() {
+    /** Answers from the system group's rows. */
+    @SuppressWarnings("unchecked") // a query's type parameter is the type of its reply
+    public <R extends Reply> R ask(SystemGroupQuery<R> query) throws RefusedException {
+        return (R) new SystemGroupQueries(MapListener.NONE).answer(system(), query);
+    }
+
+    public ClusterMap map() {
+        try {
+            return ask(new ClusterQuery.GetClusterMap()).map();
+        } catch (RefusedException e) {
+            throw new IllegalStateException("the map is never refused", e);
+        }
+    }
+
+    /** Give it the disks that survived before {@link #renew}. */
+    public DiskSurvey survey() {
+        return survey;
+    }
+
+    boolean knows(ExtentId extent) {
+        byte[] row = ContentRows.extent(extent);
+        return bucketGroups().stream().anyMatch(group -> store(group).begin().get(ContentRows.EXTENTS, row) != null);
+    }
+
+    private GroupStore system() {
         return store(GroupId.SYSTEM);
     }
 
@@ -107,17 +151,25 @@ public final class RestoredMetadata implements AutoCloseable {
      * Puts everything right, durably.
      *
      * @param notes of the restored store, with a history of its own; the last backup is this one
-     * @param nowMillis by this host's
+     * @param sealer of the cluster's key
+     * @param founder the only metaserver of a restored cluster; empty for a store of one process
+     * @param nowMillis by this host's clock
      * @return how far each group is
      */
-    public Map<GroupId, LogPosition> renew(ClusterId cluster, BackupNotes notes, long nowMillis) throws IOException {
+    public Map<GroupId, LogPosition> renew(
+            ClusterId cluster, BackupNotes notes, Sealer sealer, Optional<Node> founder, long nowMillis)
+            throws IOException {
         try {
             ClusterId found = system().begin().get(ClusterRows.CLUSTER_ID, ClusterRows.CLUSTER_ID_ROW);
             if (!cluster.equals(found)) {
                 throw new IOException("the metadata in the backup are of cluster " + found + ", not of " + cluster);
             }
             Transaction system = system().begin();
-            Map<GroupId, Map<Long, StoredPartition>> partitions = new RenewedCluster(system, nowMillis).renew(notes);
+            RenewedMap map = new RenewedMap(system, map(), nowMillis);
+            founder.ifPresent(map::replaceMetaservers);
+            map.adopt(survey);
+            Map<GroupId, Map<Long, StoredPartition>> partitions =
+                    new RenewedCluster(system, nowMillis).renew(notes, sealer);
             Map<GroupId, LogPosition> positions = new TreeMap<>();
             for (GroupId group : bucketGroups()) {
                 GroupStore store = store(group);
@@ -175,14 +227,14 @@ public final class RestoredMetadata implements AutoCloseable {
 
     /**
      * The clock names versions: it goes on from now, and as far ahead of the host's as it was. The log goes on far behind its last entry, so that
-     * no disk takes these metadata for an old copy.
+     * no disk takes these metadata for an old copy, and in a term with which no former member can compete.
      */
     private static LogPosition commit(GroupStore store, Transaction tx, long takenMillis, long nowMillis) {
         long clock = number(tx, Tables.CLOCK);
         long ahead = Math.max(0, clock - TimeUnit.MILLISECONDS.toMicros(takenMillis));
         tx.put(Tables.NUMBERS, Tables.CLOCK, Math.max(clock, TimeUnit.MILLISECONDS.toMicros(nowMillis) + ahead));
         AppliedIndex before = store.applied();
-        AppliedIndex after = new AppliedIndex(Math.max(1, before.term()), after(before.index(), nowMillis));
+        AppliedIndex after = new AppliedIndex(after(before.term(), nowMillis), after(before.index(), nowMillis));
         store.commit(tx, after);
         store.flush();
         return new LogPosition(after.term(), after.index());
@@ -200,6 +252,7 @@ public final class RestoredMetadata implements AutoCloseable {
     public void close() {
         stores.values().forEach(GroupStore::close);
         stores.clear();
+        scratch.close();
         resources.close();
     }
 }

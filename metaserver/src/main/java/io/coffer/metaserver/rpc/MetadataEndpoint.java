@@ -3,6 +3,7 @@ package io.coffer.metaserver.rpc;
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.metadata.remote.MetadataGrpcLimits;
 import io.coffer.proto.rpc.GroupsGrpc;
+import io.coffer.proto.rpc.ImagesGrpc;
 import io.coffer.proto.rpc.MetadataGrpc;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
@@ -14,16 +15,19 @@ import io.grpc.ServerCallExecutorSupplier;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The port at which a metaserver serves. Every call runs on a virtual thread of its own, but for those that open and close groups: they
+ * The port at which a metaserver serves. Every call runs on a virtual thread of its own, but for those that open, close and copy groups: they
  * keep their thread while RocksDB reads and writes.
  */
 public final class MetadataEndpoint implements Closeable {
+    private static final Set<String> ON_DISK = Set.of(GroupsGrpc.SERVICE_NAME, ImagesGrpc.SERVICE_NAME);
+
     private final Server server;
     private final ExecutorService calls;
     private final ExecutorService groupCalls;
@@ -47,7 +51,7 @@ public final class MetadataEndpoint implements Closeable {
                         if (method.equals(MetadataGrpc.getExchangeMethod())) {
                             return Runnable::run;
                         }
-                        return GroupsGrpc.SERVICE_NAME.equals(method.getServiceName()) ? groupCalls : calls;
+                        return ON_DISK.contains(String.valueOf(method.getServiceName())) ? groupCalls : calls;
                     }
                 })
                 .maxInboundMessageSize(MetadataGrpcLimits.REQUEST_BYTES + MetadataGrpcLimits.ENVELOPE_BYTES)

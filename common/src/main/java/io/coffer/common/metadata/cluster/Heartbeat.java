@@ -2,8 +2,10 @@ package io.coffer.common.metadata.cluster;
 
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a process tells the leader of the system group every second.
@@ -11,10 +13,15 @@ import java.util.List;
  * @param disks a dataserver's, as it sees them; empty for the others
  * @param millis its own time of day
  * @param versions of the cluster that its program knows
+ * @param self a dataserver as it registers itself, by which a restore finds it; empty for the others
  */
-public record Heartbeat(NodeId node, List<DiskStatus> disks, long millis, KnownVersions versions) {
+public record Heartbeat(NodeId node, List<DiskStatus> disks, long millis, KnownVersions versions, Optional<Node> self) {
     public Heartbeat {
         disks = List.copyOf(disks);
+    }
+
+    public Heartbeat(NodeId node, List<DiskStatus> disks, long millis, KnownVersions versions) {
+        this(node, disks, millis, versions, Optional.empty());
     }
 
     /** Of this program. */

@@ -1,7 +1,6 @@
 package io.coffer.common.metadata.remote;
 
 import io.coffer.common.chunk.DiskStatus;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -14,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,9 +23,7 @@ public final class HeartbeatSender implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatSender.class);
 
     private final RemoteMetadataClient client;
-    private final NodeId node;
-    private final Supplier<List<DiskStatus>> disks;
-    private final KnownVersions versions;
+    private final LongFunction<Heartbeat> heartbeats;
     private final ClusterClock clock;
     private final Consumer<String> removed;
     private final CountDownLatch answered = new CountDownLatch(1);
@@ -33,15 +31,11 @@ public final class HeartbeatSender implements Closeable {
 
     private HeartbeatSender(
             RemoteMetadataClient client,
-            NodeId node,
-            Supplier<List<DiskStatus>> disks,
-            KnownVersions versions,
+            LongFunction<Heartbeat> heartbeats,
             ClusterClock clock,
             Consumer<String> removed) {
         this.client = client;
-        this.node = node;
-        this.disks = disks;
-        this.versions = versions;
+        this.heartbeats = heartbeats;
         this.clock = clock;
         this.removed = removed;
     }
@@ -59,22 +53,20 @@ public final class HeartbeatSender implements Closeable {
             Supplier<List<DiskStatus>> disks,
             ClusterClock clock,
             Consumer<String> removed) {
-        return start(client, node, disks, KnownVersions.OWN, clock, removed);
+        return start(client, millis -> new Heartbeat(node, disks.get(), millis), clock, removed);
     }
 
     /**
      * The same.
      *
-     * @param versions of the cluster that this process knows
+     * @param heartbeats makes each heartbeat, given this host's time of day
      */
     public static HeartbeatSender start(
             RemoteMetadataClient client,
-            NodeId node,
-            Supplier<List<DiskStatus>> disks,
-            KnownVersions versions,
+            LongFunction<Heartbeat> heartbeats,
             ClusterClock clock,
             Consumer<String> removed) {
-        HeartbeatSender sender = new HeartbeatSender(client, node, disks, versions, clock, removed);
+        HeartbeatSender sender = new HeartbeatSender(client, heartbeats, clock, removed);
         sender.thread.start();
         return sender;
     }
@@ -86,7 +78,7 @@ public final class HeartbeatSender implements Closeable {
                 long began = System.nanoTime();
                 try {
                     // An old one is worth nothing: the next one goes out in its place.
-                    Heartbeat heartbeat = new Heartbeat(node, disks.get(), clock.ownMillis(), versions);
+                    Heartbeat heartbeat = heartbeats.apply(clock.ownMillis());
                     long millis = client.heartbeat(heartbeat)
                             .get(2 * period, TimeUnit.MILLISECONDS)
                             .clusterMillis();

@@ -3,6 +3,7 @@ package io.coffer.common.metadata.wire;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.NodeId;
@@ -13,6 +14,7 @@ import io.coffer.common.metadata.cluster.Heartbeat;
 import io.coffer.proto.rpc.MetadataMessages.Answer;
 import io.coffer.proto.rpc.MetadataMessages.HeartbeatRequest;
 import io.coffer.proto.rpc.MetadataMessages.Unavailable;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What only the network carries: answers and heartbeats. Same rules as {@link MetadataCodec}. */
@@ -57,6 +59,7 @@ public final class RpcCodec {
                 .setMillis(heartbeat.millis())
                 .setOldestVersion(heartbeat.versions().oldest())
                 .setNewestVersion(heartbeat.versions().newest());
+        heartbeat.self().ifPresent(self -> m.setSelf(self.toMessage()));
         for (DiskStatus disk : heartbeat.disks()) {
             m.addDisks(io.coffer.proto.rpc.MetadataMessages.DiskStatus.newBuilder()
                     .setDisk(IdCodec.encode(disk.disk()))
@@ -88,7 +91,8 @@ public final class RpcCodec {
                                 disk.getReason(),
                                 disk.getObeyedRevision())),
                 m.getMillis(),
-                known(m.getOldestVersion(), m.getNewestVersion()));
+                known(m.getOldestVersion(), m.getNewestVersion()),
+                m.hasSelf() ? Optional.of(Node.fromMessage(m.getSelf())) : Optional.empty());
     }
 
     /** What a heartbeat tells; 0 from a program that doesn't. */

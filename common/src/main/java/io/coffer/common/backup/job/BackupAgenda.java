@@ -1,0 +1,100 @@
+package io.coffer.common.backup.job;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.seal.Sealer;
+import io.coffer.proto.backup.JobMessages;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * The last job and the schedule of a cluster: a named value of the system group, sealed because orders hold secrets. Its methods are the rules by
+ * which it changes. See docs/formats/backup-jobs.md.
+ */
+public record BackupAgenda(Optional<BackupJob> job, Optional<BackupSchedule> schedule) {
+    /** The value's name. */
+    public static final String NAME = "backup-jobs";
+
+    static final BackupAgenda EMPTY = new BackupAgenda(Optional.empty(), Optional.empty());
+
+    /** The schedule leaves a job that has ended in place for this long, so that whoever waits for it sees its result. */
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+
+    private static final String SEALED_OF = "document:" + NAME;
+
+    BackupAgenda at(long nowMillis) {
+        return new BackupAgenda(job.map(last -> last.at(nowMillis)), schedule);
+    }
+
+    /** The job that waits or runs. */
+    public Optional<BackupJob> active() {
+        return job.filter(last -> !last.progress().hasEnded());
+    }
+
+    /** The schedule, if its next backup should begin now. */
+    public Optional<BackupSchedule> due(long nowMillis) {
+        boolean idle = job.map(last ->
+                        last.progress().hasEnded() && Math.abs(nowMillis - last.reportedMillis()) >= PAUSE.toMillis())
+                .orElse(true);
+        return schedule.filter(planned -> idle && planned.isDue(nowMillis));
+    }
+
+    /**
+     * Chooses who writes a backup. It stays the same metaserver for as long as that one is up: a directory is on its host, and the files of other members
+     * differ from those that the place already has.
+     */
+    public Optional<NodeId> writerOf(BackupOrder order, ClusterMap map) {
+        boolean oneProcess = map.groups().isEmpty();
+        Optional<NodeId> last = job.map(BackupJob::node);
+        return map.nodes().values().stream()
+                .filter(node -> oneProcess || node.role() == Node.Role.METASERVER && node.state() == Node.State.UP)
+                .filter(node -> order.node().isEmpty() || order.node().equals(node.name()))
+                .min(Comparator.comparing((Node node) -> !last.equals(Optional.of(node.id())))
+                        .thenComparing(Node::label))
+                .map(Node::id);
+    }
+
+    BackupAgenda begin(BackupOrder order, boolean scheduled, NodeId writer, long nowMillis) {
+        long number = job.map(BackupJob::number).orElse(0L) + 1;
+        return new BackupAgenda(
+                Optional.of(new BackupJob(
+                        number, order, scheduled, writer, nowMillis, nowMillis, BackupJob.Progress.WAITING)),
+                scheduled ? schedule.map(planned -> planned.afterAttempt(nowMillis)) : schedule);
+    }
+
+    BackupAgenda report(BackupJob running, BackupJob.Progress progress, long nowMillis) {
+        boolean served = running.scheduled() && progress.state() == BackupJob.State.DONE;
+        return new BackupAgenda(
+                Optional.of(running.reporting(progress, nowMillis)),
+                served ? schedule.map(planned -> planned.afterSuccess(running.begunMillis())) : schedule);
+    }
+
+    /** The agenda for restored metadata, in which the job that made their backup still seems to run. */
+    public BackupAgenda withoutJob() {
+        return new BackupAgenda(Optional.empty(), schedule);
+    }
+
+    public ByteBuffer seal(Sealer sealer) {
+        JobMessages.Agenda.Builder m = JobMessages.Agenda.newBuilder();
+        job.ifPresent(last -> m.setJob(last.encode()));
+        schedule.ifPresent(planned -> m.setSchedule(planned.encode()));
+        return sealer.seal(SEALED_OF, m.build().toByteArray());
+    }
+
+    public static BackupAgenda open(ByteBuffer sealed, Sealer sealer) throws BackupException {
+        try {
+            JobMessages.Agenda m = JobMessages.Agenda.parseFrom(sealer.open(SEALED_OF, sealed));
+            return new BackupAgenda(
+                    m.hasJob() ? Optional.of(BackupJob.decode(m.getJob())) : Optional.empty(),
+                    m.hasSchedule() ? Optional.of(BackupSchedule.decode(m.getSchedule())) : Optional.empty());
+        } catch (GeneralSecurityException | InvalidProtocolBufferException | IllegalArgumentException e) {
+            throw new BackupException("the jobs and the schedule of backups can't be read: " + e.getMessage());
+        }
+    }
+}

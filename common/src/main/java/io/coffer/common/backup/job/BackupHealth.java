@@ -1,0 +1,40 @@
+package io.coffer.common.backup.job;
+
+import io.coffer.common.unit.Durations;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What an operator has to know about the backups of a cluster.
+ *
+ * @param lastMillis when the newest whole backup was made; 0 if there is none
+ * @param overdue whether that is too long ago. A cluster that has neither a backup nor a schedule is not overdue
+ * @param problem what is wrong, in a sentence or two; empty if nothing is
+ */
+public record BackupHealth(long lastMillis, boolean overdue, String problem) {
+    public static final BackupHealth NONE = new BackupHealth(0, false, "");
+
+    /** How old a backup may be without a schedule: a daily one, with time to make it. */
+    private static final Duration UNSCHEDULED_AGE = Duration.ofHours(26);
+
+    static BackupHealth of(long lastMillis, BackupAgenda agenda, long nowMillis) {
+        Duration allowed = agenda.schedule()
+                .map(schedule -> schedule.every().multipliedBy(2))
+                .orElse(UNSCHEDULED_AGE);
+        boolean overdue = lastMillis == 0 ? agenda.schedule().isPresent() : nowMillis - lastMillis > allowed.toMillis();
+        List<String> problems = new ArrayList<>();
+        if (overdue) {
+            problems.add(
+                    lastMillis == 0
+                            ? "no backup of the metadata has succeeded yet"
+                            : "the last backup of the metadata is older than " + Durations.print(allowed));
+        }
+        agenda.job()
+                .map(BackupJob::progress)
+                .filter(last -> !last.problem().isEmpty())
+                .ifPresent(last -> problems.add(
+                        (last.state() == BackupJob.State.FAILED ? "the last attempt failed: " : "") + last.problem()));
+        return new BackupHealth(lastMillis, overdue, String.join("; ", problems));
+    }
+}

@@ -1,0 +1,113 @@
+package io.coffer.common.backup.job;
+
+import io.coffer.common.backup.BackupSummary;
+import io.coffer.common.id.NodeId;
+import io.coffer.proto.backup.JobMessages;
+import java.time.Duration;
+
+/**
+ * One attempt to make a backup.
+ *
+ * @param number counts the attempts
+ * @param scheduled whether the schedule began it, rather than an operator
+ * @param node the metaserver that writes it
+ * @param reportedMillis when that metaserver last said how far it is
+ */
+public record BackupJob(
+        long number,
+        BackupOrder order,
+        boolean scheduled,
+        NodeId node,
+        long begunMillis,
+        long reportedMillis,
+        Progress progress) {
+    /** A job whose metaserver has said nothing for this long has failed. */
+    static final Duration SILENCE = Duration.ofMinutes(1);
+
+    /** The stages of a job. It waits until its metaserver has seen it. */
+    public enum State {
+        WAITING,
+        RUNNING,
+        DONE,
+        FAILED
+    }
+
+    /**
+     * How far a job is.
+     *
+     * @param bytes how much of {@code totalBytes} is in the place
+     * @param newBytes how much of it the place didn't have before
+     * @param backup the id of the backup; empty until it is whole
+     * @param problem what went wrong, in a sentence; empty if nothing did
+     */
+    public record Progress(State state, long bytes, long totalBytes, long newBytes, String backup, String problem) {
+        static final Progress WAITING = new Progress(State.WAITING, 0, 0, 0, "", "");
+
+        public static Progress running(long bytes, long totalBytes) {
+            return new Progress(State.RUNNING, bytes, totalBytes, 0, "", "");
+        }
+
+        public static Progress done(BackupSummary made, String problem) {
+            return new Progress(State.DONE, made.bytes(), made.bytes(), made.newBytes(), made.id(), problem);
+        }
+
+        public Progress failed(String why) {
+            return new Progress(State.FAILED, bytes, totalBytes, 0, "", why);
+        }
+
+        public boolean hasEnded() {
+            return state == State.DONE || state == State.FAILED;
+        }
+    }
+
+    BackupJob reporting(Progress newer, long nowMillis) {
+        return new BackupJob(number, order.withoutSecrets(), scheduled, node, begunMillis, nowMillis, newer);
+    }
+
+    /** The job as it counts at this time: failed, if its metaserver has fallen silent. */
+    BackupJob at(long nowMillis) {
+        if (progress.hasEnded() || Math.abs(nowMillis - reportedMillis) < SILENCE.toMillis()) {
+            return this;
+        }
+        return reporting(
+                progress.failed(
+                        progress.state() == State.WAITING
+                                ? "the metaserver didn't begin the backup: it is away, or its release makes no backups"
+                                : "the metaserver that wrote the backup has stopped answering"),
+                reportedMillis);
+    }
+
+    JobMessages.Job encode() {
+        return JobMessages.Job.newBuilder()
+                .setNumber(number)
+                .setOrder(order.encode())
+                .setScheduled(scheduled)
+                .setNode(node.toString())
+                .setBegunMillis(begunMillis)
+                .setReportedMillis(reportedMillis)
+                .setState(JobMessages.Job.State.valueOf(progress.state().name()))
+                .setBytes(progress.bytes())
+                .setTotalBytes(progress.totalBytes())
+                .setNewBytes(progress.newBytes())
+                .setBackup(progress.backup())
+                .setProblem(progress.problem())
+                .build();
+    }
+
+    static BackupJob decode(JobMessages.Job m) {
+        return new BackupJob(
+                m.getNumber(),
+                BackupOrder.decode(m.getOrder()),
+                m.getScheduled(),
+                NodeId.parse(m.getNode()),
+                m.getBegunMillis(),
+                m.getReportedMillis(),
+                new Progress(
+                        State.valueOf(m.getState().name()),
+                        m.getBytes(),
+                        m.getTotalBytes(),
+                        m.getNewBytes(),
+                        m.getBackup(),
+                        m.getProblem()));
+    }
+}

@@ -1,0 +1,56 @@
+package io.coffer.common.backup.job;
+
+import io.coffer.proto.backup.JobMessages;
+
+/**
+ * Where an operator wants a backup to go, with the secrets that open the place.
+ *
+ * @param location an absolute path on the host that writes, or {@code s3://BUCKET/PREFIX}
+ * @param key what the backup is encrypted with, in Base64; empty for no encryption
+ * @param takeOver whether to continue backups that were made before a restore
+ * @param endpoint where the bucket is; empty for a directory, like the region and the key pair
+ * @param node the name of the metaserver that must write the backup; empty for any
+ */
+public record BackupOrder(
+        String location,
+        String key,
+        boolean takeOver,
+        String endpoint,
+        String region,
+        String accessKey,
+        String secretKey,
+        String node) {
+    BackupOrder withoutSecrets() {
+        return new BackupOrder(location, "", takeOver, endpoint, region, "", "", node);
+    }
+
+    JobMessages.Order encode() {
+        return JobMessages.Order.newBuilder()
+                .setLocation(location)
+                .setKey(key)
+                .setTakeOver(takeOver)
+                .setEndpoint(endpoint)
+                .setRegion(region)
+                .setAccessKey(accessKey)
+                .setSecretKey(secretKey)
+                .setNode(node)
+                .build();
+    }
+
+    static BackupOrder decode(JobMessages.Order m) {
+        return new BackupOrder(
+                m.getLocation(),
+                m.getKey(),
+                m.getTakeOver(),
+                m.getEndpoint(),
+                m.getRegion(),
+                m.getAccessKey(),
+                m.getSecretKey(),
+                m.getNode());
+    }
+
+    @Override
+    public String toString() {
+        return "BackupOrder[" + location + "]";
+    }
+}

@@ -1,0 +1,52 @@
+package io.coffer.common.backup.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.ExpiryRule;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.Sealer;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** The bytes of docs/formats/backup-jobs.md. */
+final class BackupAgendaFormatTest {
+    private static final String SEALED_OF = "document:backup-jobs";
+    private static final String GOLDEN =
+            "0a5d0801121f0a0673333a2f2f6212046132563518012201652a01723201613a017342016e1801222430303030303030"
+                    + "302d303030302d303030302d303030302d3030303030303030303030322803300438024005480650075a016962017012"
+                    + "2c0a1f0a0673333a2f2f6212046132563518012201652a01723201613a017342016e1080dddb0118082009280a";
+    private static final BackupOrder ORDER = new BackupOrder("s3://b", "a2V5", true, "e", "r", "a", "s", "n");
+    private static final BackupAgenda AGENDA = new BackupAgenda(
+            Optional.of(new BackupJob(
+                    1,
+                    ORDER,
+                    true,
+                    new NodeId(new UUID(0, 2)),
+                    3,
+                    4,
+                    new BackupJob.Progress(BackupJob.State.DONE, 5, 6, 7, "i", "p"))),
+            Optional.of(new BackupSchedule(ORDER, Duration.ofHours(1), new ExpiryRule(8, 9), 10)));
+
+    private final Sealer sealer = new Sealer(new byte[ClusterKey.BYTES], new SecureRandom());
+
+    @Test
+    void version1IsWrittenAndRead() throws Exception {
+        assertThat(HexFormat.of().formatHex(sealer.open(SEALED_OF, AGENDA.seal(sealer))))
+                .isEqualTo(GOLDEN);
+        assertThat(BackupAgenda.open(sealer.seal(SEALED_OF, HexFormat.of().parseHex(GOLDEN)), sealer))
+                .isEqualTo(AGENDA);
+    }
+
+    @Test
+    void anotherClustersKeyDoesNotOpenIt() {
+        Sealer other = ClusterKey.make(new SecureRandom()).sealer(new SecureRandom());
+        assertThatThrownBy(() -> BackupAgenda.open(AGENDA.seal(sealer), other)).isInstanceOf(BackupException.class);
+    }
+}

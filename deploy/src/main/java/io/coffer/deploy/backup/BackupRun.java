@@ -1,0 +1,222 @@
+package io.coffer.deploy.backup;
+
+import io.coffer.common.backup.BackupEntry;
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.BackupOwner;
+import io.coffer.common.backup.BackupReader;
+import io.coffer.common.backup.BackupRepository;
+import io.coffer.common.backup.BackupSummary;
+import io.coffer.common.backup.BackupTarget;
+import io.coffer.common.backup.BackupWriter;
+import io.coffer.common.backup.ClusterPoint;
+import io.coffer.common.backup.ExpiryRule;
+import io.coffer.common.backup.job.BackupJob;
+import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.common.time.WallClock;
+import io.coffer.metaserver.image.MetadataImages;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes one backup on a thread of its own. Another thread asks how far it is and gives it up when it hangs. */
+final class BackupRun {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupRun.class);
+
+    /** A backup whose place takes nothing for this long is given up, because its images hold space on the metadata's disks. */
+    private static final Duration STUCK = Duration.ofMinutes(10);
+
+    private final BackupSource source;
+    private final BackupJobs jobs;
+    private final WallClock clock;
+    private final BackupJob job;
+    private final BackupPlace place;
+    private final Optional<ExpiryRule> keep;
+    private final Map<String, String> digests;
+    private final Thread thread = Thread.ofPlatform().daemon().name("backup").unstarted(this::run);
+
+    /** Once it has ended, it stays as it is. */
+    private final AtomicReference<BackupJob.Progress> progress =
+            new AtomicReference<>(BackupJob.Progress.running(0, 0));
+
+    private volatile @Nullable MetadataImages images;
+    private volatile long movedNanos = System.nanoTime();
+
+    /**
+     * @param keep the rule by which old backups are deleted afterwards
+     * @param digests of the last backup's files by their marks; this backup's take their place
+     */
+    BackupRun(
+            BackupSource source,
+            BackupJobs jobs,
+            WallClock clock,
+            BackupJob job,
+            Optional<ExpiryRule> keep,
+            Map<String, String> digests) {
+        this.source = source;
+        this.jobs = jobs;
+        this.clock = clock;
+        this.job = job;
+        this.place = BackupPlace.of(job.order());
+        this.keep = keep;
+        this.digests = digests;
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    long number() {
+        return job.number();
+    }
+
+    /** Returns whether its thread has ended within the time. */
+    boolean await(Duration atMost) throws InterruptedException {
+        return thread.join(atMost);
+    }
+
+    /** Keeps its images, or gives it up if it hangs, and says how far it is. To be called every few seconds. */
+    BackupJob.Progress check() {
+        MetadataImages held = images;
+        try {
+            if (held != null) {
+                held.keep();
+            }
+        } catch (IOException e) {
+            // The writer lets go of the images when it has copied them, which may have been just now.
+            if (images != null) {
+                giveUp(String.valueOf(e.getMessage()));
+            }
+        }
+        if (System.nanoTime() - movedNanos > STUCK.toNanos()) {
+            giveUp(place + " has taken nothing for " + STUCK.toMinutes() + " minutes");
+        }
+        return Objects.requireNonNull(progress.get());
+    }
+
+    void giveUp(String why) {
+        fail(why);
+        MetadataImages held = images;
+        if (held != null) {
+            held.close();
+        }
+        thread.interrupt();
+    }
+
+    private void fail(String why) {
+        if (advance(before -> before.failed(why))) {
+            LOG.warn("no backup was made: {}", why);
+        }
+    }
+
+    /** Returns false if the backup had ended before. */
+    private boolean advance(UnaryOperator<BackupJob.Progress> step) {
+        movedNanos = System.nanoTime();
+        return !progress.getAndUpdate(before -> before.hasEnded() ? before : step.apply(before))
+                .hasEnded();
+    }
+
+    private void run() {
+        try {
+            place.requireOutside(source.directories());
+            try (BackupTarget target = place.open()) {
+                BackupOwner owner = new BackupOwner(source.identity().cluster(), jobs.history());
+                BackupRepository repository = job.order().takeOver()
+                        ? BackupRepository.takeOver(target, place.backupKey(), owner, clock)
+                        : BackupRepository.open(target, place.backupKey(), owner, clock);
+                BackupSummary made = write(repository);
+                jobs.noteBackup(made.time().toEpochMilli());
+                LOG.info(
+                        "backup {} is in {}: {} bytes, {} of them new",
+                        made.id(),
+                        place,
+                        made.bytes(),
+                        made.newBytes());
+                String problem = keep.map(rule -> expire(repository, rule)).orElse("");
+                advance(before -> BackupJob.Progress.done(made, problem));
+            }
+        } catch (BackupException e) {
+            fail(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            fail("the backup to " + place + " failed: " + e.getMessage());
+        } catch (RuntimeException e) {
+            LOG.error("the backup to {} failed", place, e);
+            fail("the backup to " + place + " failed: " + e);
+        }
+    }
+
+    private BackupSummary write(BackupRepository repository) throws IOException {
+        try (BackupWriter writer = repository.write();
+                MetadataImages taken = source.meta().takeImages()) {
+            images = taken;
+            try {
+                copy(taken, writer);
+            } finally {
+                images = null;
+            }
+            for (Map.Entry<String, byte[]> file : source.belongings().read().entrySet()) {
+                writer.add(file.getKey(), file.getValue().length, new ByteArrayInputStream(file.getValue()));
+            }
+            BackupSummary made = writer.finish(new ClusterPoint(source.release(), taken.version(), taken.applied()));
+            remember(taken, repository.read(made.id()));
+            return made;
+        }
+    }
+
+    /** Little of a large state changes between two backups, and what the last one has is not read again. */
+    private void copy(MetadataImages taken, BackupWriter writer) throws IOException {
+        List<MetadataImages.Entry> entries = taken.entries();
+        long total = entries.stream().mapToLong(entry -> entry.file().length()).sum();
+        advance(before -> BackupJob.Progress.running(0, total));
+        BackupPace pace = new BackupPace();
+        for (MetadataImages.Entry entry : entries) {
+            String path = BackupSource.GROUPS + entry.path();
+            long length = entry.file().length();
+            String digest = digests.get(markOf(entry));
+            if (digest != null && writer.addKnown(path, length, digest)) {
+                moved(length);
+            } else {
+                writer.add(path, length, new ImageInput(taken, entry, pace, this::moved));
+            }
+        }
+    }
+
+    private void moved(long bytes) {
+        advance(before -> BackupJob.Progress.running(before.bytes() + bytes, before.totalBytes()));
+    }
+
+    private void remember(MetadataImages taken, BackupReader made) {
+        Map<String, String> byPath =
+                made.entries().stream().collect(Collectors.toMap(BackupEntry::path, BackupEntry::sha256));
+        digests.clear();
+        for (MetadataImages.Entry entry : taken.entries()) {
+            if (!entry.file().mark().isEmpty()) {
+                digests.put(markOf(entry), Objects.requireNonNull(byPath.get(BackupSource.GROUPS + entry.path())));
+            }
+        }
+    }
+
+    private static String markOf(MetadataImages.Entry entry) {
+        return entry.group().value() + " " + entry.file().mark();
+    }
+
+    /** Returns what went wrong, or an empty text. The new backup is whole in any case. */
+    private String expire(BackupRepository repository, ExpiryRule rule) {
+        try {
+            repository.expire(rule).forEach(id -> LOG.info("backup {} in {} has expired", id, place));
+            return "";
+        } catch (IOException e) {
+            LOG.warn("old backups in {} were not deleted: {}", place, e.getMessage());
+            return "old backups were not deleted: " + e.getMessage();
+        }
+    }
+}

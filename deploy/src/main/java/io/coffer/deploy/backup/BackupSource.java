@@ -1,0 +1,30 @@
+package io.coffer.deploy.backup;
+
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.metaserver.MetaServer;
+import io.coffer.metaserver.MetaServerIdentity;
+import java.io.IOException;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * The process whose metadata are backed up.
+ *
+ * @param release of its program
+ * @param directories its own, in which no backup may be kept
+ * @param belongings what a start needs beside the metadata groups
+ */
+public record BackupSource(
+        MetaServer meta, MetaServerIdentity identity, String release, List<String> directories, Belongings belongings) {
+    /** Where the files of the groups are in a backup. */
+    static final String GROUPS = "groups/";
+
+    /** Where the cluster's key is in a backup. */
+    public static final String CLUSTER_KEY = "keys/" + ClusterKey.FILE;
+
+    /** Small files, such as keys, by their paths in a backup. */
+    @FunctionalInterface
+    public interface Belongings {
+        SortedMap<String, byte[]> read() throws IOException;
+    }
+}

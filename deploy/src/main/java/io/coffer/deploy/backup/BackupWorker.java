@@ -1,0 +1,149 @@
+package io.coffer.deploy.backup;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.ExpiryRule;
+import io.coffer.common.backup.job.BackupAgenda;
+import io.coffer.common.backup.job.BackupHealth;
+import io.coffer.common.backup.job.BackupJob;
+import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.common.backup.job.BackupSchedule;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.time.WallClock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the backups that are ordered from this process, one at a time, and those of the schedule when it is this process' turn. It runs in every metaserver
+ * and in a store of one process, and looks at the {@link BackupJobs} once a second. Thread-safe.
+ */
+public final class BackupWorker implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupWorker.class);
+    private static final Duration LOOKS = Duration.ofSeconds(1);
+    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
+
+    private final BackupSource source;
+    private final BackupJobs jobs;
+    private final Supplier<ClusterMap> map;
+    private final WallClock clock;
+    private final Thread thread =
+            Thread.ofPlatform().daemon().name("backup-jobs").unstarted(this::run);
+
+    /** What each backup hands on to the next one; see {@link BackupRun}. */
+    private final Map<String, String> digests = new ConcurrentHashMap<>();
+
+    /** The backup that runs, or whose end the system group hasn't been told yet. */
+    private volatile @Nullable BackupRun current;
+
+    private volatile BackupHealth health = BackupHealth.NONE;
+
+    private BackupWorker(BackupSource source, BackupJobs jobs, Supplier<ClusterMap> map, WallClock clock) {
+        this.source = source;
+        this.jobs = jobs;
+        this.map = map;
+        this.clock = clock;
+    }
+
+    public static BackupWorker start(BackupSource source, BackupJobs jobs, Supplier<ClusterMap> map, WallClock clock) {
+        BackupWorker worker = new BackupWorker(source, jobs, map, clock);
+        worker.thread.start();
+        return worker;
+    }
+
+    /** The age of the newest whole backup, whoever made it; NaN if there is none. */
+    public double ageSeconds() {
+        long last = health.lastMillis();
+        return last == 0 ? Double.NaN : Math.max(0, clock.millis() - last) / 1000.0;
+    }
+
+    public boolean isOverdue() {
+        return health.overdue();
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                look();
+                BackupRun running = current;
+                if (running == null || running.await(Duration.ZERO)) {
+                    Thread.sleep(LOOKS);
+                } else {
+                    running.await(LOOKS);
+                }
+            }
+        } catch (InterruptedException e) {
+            // closed
+        }
+    }
+
+    private void look() {
+        try {
+            BackupRun running = current;
+            Optional<BackupJob.Progress> progress = Optional.ofNullable(running).map(BackupRun::check);
+            health = jobs.health();
+            if (running == null) {
+                findWork();
+            } else {
+                report(running, progress.orElseThrow());
+            }
+        } catch (BackupException e) {
+            LOG.debug("the jobs of backups are looked at again: {}", e.getMessage());
+        } catch (RuntimeException e) {
+            LOG.error("the jobs of backups can't be looked at", e);
+        }
+    }
+
+    private void findWork() throws BackupException {
+        NodeId self = source.identity().node();
+        BackupAgenda agenda = jobs.agenda();
+        Optional<BackupJob> own = agenda.active().filter(job -> job.node().equals(self));
+        if (own.isPresent()) {
+            take(own.get(), agenda);
+        } else if (agenda.due(clock.millis())
+                .flatMap(schedule -> agenda.writerOf(schedule.order(), map.get()))
+                .equals(Optional.of(self))) {
+            jobs.beginScheduled(self);
+        }
+    }
+
+    private void take(BackupJob job, BackupAgenda agenda) throws BackupException {
+        if (job.progress().state() == BackupJob.State.RUNNING) {
+            jobs.report(job.number(), job.progress().failed("the server was restarted while it wrote the backup"));
+        } else if (jobs.report(job.number(), BackupJob.Progress.running(0, 0))) {
+            Optional<ExpiryRule> keep = agenda.schedule()
+                    .filter(schedule -> job.scheduled() && schedule.order().equals(job.order()))
+                    .map(BackupSchedule::keep);
+            BackupRun run = new BackupRun(source, jobs, clock, job, keep, digests);
+            run.start();
+            current = run;
+        }
+    }
+
+    private void report(BackupRun running, BackupJob.Progress progress) throws BackupException {
+        boolean wanted = jobs.report(running.number(), progress);
+        if (!wanted) {
+            running.giveUp("the cluster has given this backup up, because it heard nothing of it");
+        }
+        if (!wanted || progress.hasEnded()) {
+            current = null;
+        }
+    }
+
+    /** Gives up the backup that runs. */
+    @Override
+    public void close() throws InterruptedException {
+        thread.interrupt();
+        thread.join(CLOSE_PATIENCE);
+        BackupRun running = current;
+        if (running != null) {
+            running.giveUp("the server stops");
+            running.await(CLOSE_PATIENCE);
+        }
+    }
+}

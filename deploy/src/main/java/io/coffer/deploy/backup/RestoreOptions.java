@@ -1,0 +1,32 @@
+package io.coffer.deploy.backup;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** How a command names the backup that it restores. */
+public final class RestoreOptions {
+    @Parameters(
+            index = "0",
+            paramLabel = "FROM",
+            description = "The directory with the backups, or s3://BUCKET/PREFIX.")
+    private String from = "";
+
+    @Option(names = "--backup", paramLabel = "ID", description = "Which one. Default: the newest")
+    private @Nullable String backup;
+
+    @Mixin
+    private BackupOptions options = new BackupOptions();
+
+    /** @param out gets lines for the operator */
+    public RestoreSource open(PrintWriter out) throws IOException {
+        return RestoreSource.open(options.at(from), Optional.ofNullable(backup), line -> {
+            out.println(line);
+            out.flush();
+        });
+    }
+}

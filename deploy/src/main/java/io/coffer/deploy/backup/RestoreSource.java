@@ -1,0 +1,211 @@
+package io.coffer.deploy.backup;
+
+import io.coffer.common.backup.BackupEntry;
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.BackupKey;
+import io.coffer.common.backup.BackupListing;
+import io.coffer.common.backup.BackupReader;
+import io.coffer.common.backup.BackupRepository;
+import io.coffer.common.backup.BackupSummary;
+import io.coffer.common.backup.BackupTarget;
+import io.coffer.common.backup.ClusterPoint;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.OpenMode;
+import io.coffer.common.io.StorageFile;
+import io.coffer.common.metadata.cluster.BackupNotes;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.time.WallClock;
+import io.coffer.common.unit.DataSize;
+import io.coffer.metaserver.MetadataRestore;
+import io.coffer.metaserver.consensus.LogPosition;
+import io.coffer.metaserver.restore.DiskSurvey;
+import io.coffer.metaserver.restore.LostVersions;
+import io.coffer.metaserver.restore.RestoredMetadata;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/** The backup that a restore begins with, and the steps that a store of one process and a cluster have in common. Used by one thread. */
+public final class RestoreSource implements Closeable {
+    private final BackupTarget target;
+    private final BackupReader backup;
+    private final Consumer<String> out;
+    private final Map<String, byte[]> belongings = new TreeMap<>();
+
+    private RestoreSource(BackupTarget target, BackupKey key, Optional<String> wanted, Consumer<String> out)
+            throws IOException {
+        BackupRepository repository = BackupRepository.openToRead(target, key);
+        this.target = target;
+        this.backup = repository.read(wanted.isPresent() ? wanted.get() : newest(repository.list()));
+        this.out = out;
+        ClusterPoint point = backup.summary().point();
+        if (!KnownVersions.OWN.include(point.clusterVersion())) {
+            throw new BackupException(
+                    "the backup is of version " + point.clusterVersion() + " of the cluster, and this program knows "
+                            + KnownVersions.OWN + ": run release " + point.release());
+        }
+        for (BackupEntry file : backup.entries()) {
+            if (!file.path().startsWith(BackupSource.GROUPS)) {
+                try (InputStream content = backup.open(file.path())) {
+                    belongings.put(file.path(), content.readAllBytes());
+                }
+            }
+        }
+    }
+
+    /**
+     * @param wanted the backup's id; empty for the newest
+     * @param out gets lines for the operator
+     */
+    static RestoreSource open(BackupPlace place, Optional<String> wanted, Consumer<String> out) throws IOException {
+        BackupTarget target = place.open();
+        try {
+            return new RestoreSource(target, place.backupKey(), wanted, out);
+        } catch (IOException | RuntimeException e) {
+            target.close();
+            throw e;
+        }
+    }
+
+    private static String newest(BackupListing listing) throws BackupException {
+        if (listing.backups().isEmpty()) {
+            throw new BackupException(
+                    listing.unreadable().isEmpty()
+                            ? "there is no backup that is complete"
+                            : listing.unreadable().firstEntry().getValue());
+        }
+        String newest = listing.backups().getFirst().id();
+        if (!listing.unreadable().isEmpty() && listing.unreadable().lastKey().compareTo(newest) > 0) {
+            throw new BackupException("the newest backup can't be used ("
+                    + listing.unreadable().lastEntry().getValue() + "): name another one with --backup, such as "
+                    + newest);
+        }
+        return newest;
+    }
+
+    public BackupSummary summary() {
+        return backup.summary();
+    }
+
+    /** The files beside the groups, by their paths. */
+    public Map<String, byte[]> belongings() {
+        return belongings;
+    }
+
+    public ClusterKey clusterKey() throws BackupException {
+        byte[] key = belongings.get(BackupSource.CLUSTER_KEY);
+        if (key == null) {
+            throw new BackupException("the backup lacks the cluster's key");
+        }
+        return ClusterKey.of(key);
+    }
+
+    /** Refuses a directory of another cluster. */
+    public void requireSameCluster(String directory, Optional<ClusterId> found) throws BackupException {
+        if (found.isPresent() && !found.get().equals(summary().cluster())) {
+            throw new BackupException(directory + " belongs to cluster " + found.get() + ", the backup to "
+                    + summary().cluster());
+        }
+    }
+
+    /** Says a line to the operator. */
+    public void tell(String line) {
+        out.accept(line);
+    }
+
+    /** Copies the groups' files, which checks every byte, and opens them. */
+    public RestoredMetadata unpack(MetadataRestore restore) throws IOException {
+        FileSystem images = restore.files();
+        long usable = images.space().usableBytes();
+        if (usable < summary().bytes()) {
+            throw new BackupException(
+                    "the backup has " + rounded(summary().bytes()) + ", and the disk has room for " + rounded(usable));
+        }
+        tell("Reading backup " + summary().id() + " (" + rounded(summary().bytes()) + ").");
+        Set<String> made = new TreeSet<>();
+        for (BackupEntry file : backup.entries()) {
+            if (file.path().startsWith(BackupSource.GROUPS)) {
+                String path = file.path().substring(BackupSource.GROUPS.length());
+                String directory = path.substring(0, path.lastIndexOf('/'));
+                if (made.add(directory)) {
+                    images.createDirectories(directory);
+                }
+                try (StorageFile copy = images.open(path, OpenMode.CREATE_NEW)) {
+                    backup.copy(file.path(), copy);
+                }
+            }
+        }
+        for (String directory : made) {
+            images.syncDirectory(directory);
+        }
+        return restore.open(summary().point().appliedIndexes().keySet());
+    }
+
+    /**
+     * Makes the metadata fit to serve, once the disks are surveyed, and tells the operator how the two differ.
+     *
+     * @param founder the only metaserver of a restored cluster; empty for a store of one process
+     */
+    public Map<GroupId, LogPosition> renew(RestoredMetadata states, Optional<Node> founder) throws IOException {
+        Map<GroupId, LogPosition> positions = states.renew(
+                summary().cluster(),
+                new BackupNotes(UUID.randomUUID(), summary().time().toEpochMilli()),
+                clusterKey().sealer(new SecureRandom()),
+                founder,
+                WallClock.SYSTEM.millis());
+        tellLost(states);
+        DiskSurvey.Unknown unknown = states.survey().unknown();
+        if (unknown.chunks() > 0) {
+            tell(unknown.chunks() + " chunks of " + rounded(unknown.bytes()) + " are not in the backup, stored from "
+                    + Instant.ofEpochMilli(unknown.oldestMillis()) + " to "
+                    + Instant.ofEpochMilli(unknown.newestMillis())
+                    + ". They stay until you let them go: './coffer admin orphan list' shows them after a day.");
+        }
+        return positions;
+    }
+
+    private void tellLost(RestoredMetadata states) {
+        AtomicLong lost = new AtomicLong();
+        long all = new LostVersions(states).find(one -> {
+            lost.incrementAndGet();
+            tell("lost: " + one.bucket() + "/" + printable(one.key())
+                    + (one.version().isEmpty() ? "" : " (version " + one.version() + ")"));
+        });
+        tell(
+                lost.get() == 0
+                        ? "Nothing of the backup is lost (objects and older versions: " + all + ")."
+                        : lost + " of " + all + " objects and older versions can't be read from these disks.");
+    }
+
+    /** A key stays on its line, and is no command to a terminal. */
+    private static String printable(String key) {
+        StringBuilder text = new StringBuilder();
+        key.codePoints()
+                .forEach(c -> text.append(
+                        Character.isISOControl(c) || c == '\\' ? "\\x%02x".formatted(c) : Character.toString(c)));
+        return text.toString();
+    }
+
+    private static String rounded(long bytes) {
+        return DataSize.ofBytes(bytes).rounded();
+    }
+
+    @Override
+    public void close() throws IOException {
+        target.close();
+    }
+}

@@ -1,0 +1,167 @@
+package io.coffer.deploy.node;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.config.HostPort;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.io.AlreadyLockedException;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.AccessKey;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.remote.MetaserverProbe;
+import io.coffer.common.rpc.CertificateAuthority;
+import io.coffer.common.rpc.ClusterTls;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.time.WallClock;
+import io.coffer.deploy.backup.RestoreSource;
+import io.coffer.deploy.server.RootCredentials;
+import io.coffer.deploy.server.StartException;
+import io.coffer.deploy.server.StoreRestore;
+import io.coffer.gateway.admin.AccountKeys;
+import io.coffer.metaserver.MetaServerIdentity;
+import io.coffer.metaserver.MetadataRestore;
+import io.coffer.metaserver.admission.AuthorityDocument;
+import io.coffer.metaserver.admission.FirstMetaserver;
+import io.coffer.metaserver.consensus.LogPosition;
+import io.coffer.metaserver.restore.RestoredMetadata;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Founds the metadata of a cluster anew from a backup, in the directory of one metaserver. That becomes a new node with the old cluster's id, key and
+ * authority, and the only member of every group. Until everything is read and compared with the dataservers, nothing is changed here or there.
+ */
+public final class ClusterRestore {
+    /** How long dataservers are waited for, unless an operator says otherwise. */
+    public static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private final MetaserverConfig config;
+    private final RestoreSource backup;
+    private final Duration patience;
+    private final FileSystem directory;
+    private final FileSystem keys;
+    private final SecureRandom random = new SecureRandom();
+
+    public ClusterRestore(MetaserverConfig config, RestoreSource backup, Duration patience) throws IOException {
+        this.config = config;
+        this.backup = backup;
+        this.patience = patience;
+        this.directory = config.node().files();
+        this.keys = config.node().keys();
+    }
+
+    public void run() throws StartException, IOException, InterruptedException {
+        if (StoreRestore.fits(backup)) {
+            throw new BackupException("the backup is of a store of one process, not of a cluster");
+        }
+        String path = config.node().directory();
+        Optional<NodeIdentity> former = NodeIdentity.load(keys);
+        backup.requireSameCluster(path, former.map(NodeIdentity::cluster));
+        if (former.isPresent() && former.get().role() != Node.Role.METASERVER) {
+            throw new BackupException(path + " is the directory of a node that is no metaserver");
+        }
+        directory.createDirectories("");
+        try (FileSystem.Lock lock = directory.lock(JoinedNode.LOCK)) {
+            requireNoMetadata(config);
+            try (MetadataRestore restore = MetadataRestore.begin(directory.subdirectory(MetaserverProcess.META))) {
+                restore(restore);
+            }
+        } catch (AlreadyLockedException e) {
+            throw new StartException(path + " is in use: stop its metaserver first", e);
+        }
+        backup.tell("The metadata of " + backup.summary().time() + " are in " + path + ".");
+    }
+
+    /** Refuses a metaserver whose metadata may still be of use. */
+    public static void requireNoMetadata(MetaserverConfig config) throws IOException {
+        if (MetadataRestore.isInUse(config.node().files().subdirectory(MetaserverProcess.META))) {
+            throw new BackupException(
+                    config.node().directory()
+                            + " still has metadata: start the metaserver with them. If they can't be used, move 'meta' out of it first");
+        }
+    }
+
+    private void restore(MetadataRestore restore) throws StartException, IOException, InterruptedException {
+        ClusterKey key = backup.clusterKey();
+        String raft = config.raft().reachedAt().toString();
+        NodeIdentity identity;
+        Optional<RootCredentials> root;
+        Map<GroupId, LogPosition> positions;
+        try (RestoredMetadata states = backup.unpack(restore)) {
+            CertificateAuthority authority = AuthorityDocument.open(
+                    states.ask(new ClusterQuery.GetDocument(AuthorityDocument.NAME))
+                            .value(),
+                    key,
+                    random);
+            identity = new FirstMetaserver(keys, CertificateAuthority.NODE_LIFE, WallClock.SYSTEM, random)
+                    .identity(authority, config.hosts());
+            root = rootCredentials(states, key);
+            ClusterTls tls = new ClusterTls(() -> identity);
+            requireNoMetaserver(states.map(), tls);
+            try (SurvivingDataservers dataservers =
+                    new SurvivingDataservers(states, identity, tls, config.rpc().address(), backup::tell)) {
+                dataservers.survey(patience);
+            }
+            Node self = new Node(
+                    identity.node(),
+                    Node.Role.METASERVER,
+                    config.node().name(),
+                    config.node().location(),
+                    config.rpc().reachedAt().toString(),
+                    raft,
+                    Node.State.UP,
+                    false);
+            positions = backup.renew(states, Optional.of(self));
+        } catch (RefusedException | GeneralSecurityException e) {
+            throw new StartException("the backup lacks the cluster's authority or keys: " + e.getMessage(), e);
+        }
+        // The keys come first: a metaserver that has them never founds another cluster.
+        keys.createDirectories("");
+        key.save(keys);
+        identity.save(keys);
+        if (root.isPresent()) {
+            root.get().save(keys);
+        }
+        restore.finish(new MetaServerIdentity(identity.cluster(), identity.node()), raft, positions);
+    }
+
+    /** A founding metaserver that finds no key pair of the root account makes one, which would take the place of the one that operators have. */
+    private Optional<RootCredentials> rootCredentials(RestoredMetadata states, ClusterKey key)
+            throws RefusedException, GeneralSecurityException {
+        for (Account account : states.ask(new AccountQuery.ListAccounts()).accounts().stream()
+                .filter(Account::root)
+                .toList()) {
+            for (AccessKey own :
+                    states.ask(new AccountQuery.ListAccessKeys(account.id())).keys()) {
+                if (own.description().equals(AccountKeys.ROOT_KEY)) {
+                    byte[] secret = key.sealer(random).open(own.accessKey(), own.sealedSecret());
+                    return Optional.of(
+                            new RootCredentials(own.accessKey(), new String(secret, StandardCharsets.UTF_8), false));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Two sets of metaservers over the same disks would each delete what only the other one knows. */
+    private void requireNoMetaserver(ClusterMap map, ClusterTls tls) throws BackupException {
+        Metaservers known = new Metaservers(config.node().metaservers());
+        known.follow(() -> map);
+        for (HostPort address : known.all()) {
+            if (MetaserverProbe.ask(JoinedNode.connector(tls), address.toString()) != MetaserverProbe.Finding.NOBODY) {
+                throw new BackupException("a metaserver of this cluster still answers at " + address
+                        + ": a lost metaserver is filled by the others, and a restore needs all of them stopped");
+            }
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.coffer.deploy.node;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.config.ConfigException;
+import io.coffer.common.config.ConfigLoader;
+import io.coffer.common.config.ConfigSource;
+import io.coffer.common.unit.Durations;
+import io.coffer.deploy.backup.RestoreOptions;
+import io.coffer.deploy.backup.RestoreSource;
+import io.coffer.deploy.server.ServerCommand;
+import io.coffer.deploy.server.ServerConfig;
+import io.coffer.deploy.server.StartException;
+import io.coffer.deploy.server.StoreRestore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code coffer restore}: brings the metadata of a store back that has lost them. */
+@Command(
+        name = "restore",
+        description =
+                "Brings back the metadata of a store or cluster that has lost them, from a backup, over the disks that are left.",
+        mixinStandardHelpOptions = true)
+public final class RestoreCommand implements Callable<Integer> {
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before call()
+    private CommandSpec spec;
+
+    @Mixin
+    private RestoreOptions from = new RestoreOptions();
+
+    @Parameters(
+            index = "1..*",
+            arity = "0..*",
+            paramLabel = "DIR",
+            description =
+                    "The directories of the store, as 'coffer server' gets them; empty ones in the place of lost disks.")
+    private List<String> directories = List.of();
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description =
+                    "In the place of DIR: the configuration of the metaserver that gets a cluster's metadata, or of the store.")
+    private @Nullable String config;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "TIME",
+            description = "How long to wait for a cluster's dataservers. Default: 2m")
+    private @Nullable String patience;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (directories.isEmpty() == (config == null)) {
+            throw new ParameterException(spec.commandLine(), "Give the directories of the store, or --config");
+        }
+        Duration atMost = patience();
+        try (RestoreSource source = from.open(spec.commandLine().getOut())) {
+            if (StoreRestore.fits(source)) {
+                new StoreRestore(
+                                config == null
+                                        ? directories
+                                        : load(ServerConfig.class, config, "a store of one process")
+                                                .directories(),
+                                source)
+                        .run();
+            } else if (config == null) {
+                throw new BackupException(
+                        "the backup is of a cluster: give the configuration of a metaserver with --config, and no directories");
+            } else {
+                MetaserverConfig metaserver = load(MetaserverConfig.class, config, "a cluster's metaservers");
+                new ClusterRestore(metaserver, source, atMost).run();
+                source.tell("Start " + metaserver.node().name()
+                        + ". Other metaservers join it with empty directories and new tokens.");
+            }
+            return 0;
+        } catch (StartException e) {
+            throw new BackupException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Duration patience() {
+        try {
+            return patience == null ? ClusterRestore.PATIENCE : Durations.parse(patience);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), "--wait: " + e.getMessage(), e);
+        }
+    }
+
+    private static <C extends Record> C load(Class<C> type, String file, String of) throws BackupException {
+        try {
+            return ConfigLoader.load(type, ConfigSource.ofFile(file, System.getenv(), ServerCommand.OTHER_VARIABLES));
+        } catch (ConfigException | IllegalArgumentException e) {
+            throw new BackupException("the backup is of " + of + ", and needs such a configuration: " + e.getMessage());
+        }
+    }
+}

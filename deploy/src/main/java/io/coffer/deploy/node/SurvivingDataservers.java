@@ -1,0 +1,145 @@
+package io.coffer.deploy.node;
+
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.ChunkStore;
+import io.coffer.common.chunk.remote.ChunkClientOptions;
+import io.coffer.common.chunk.remote.RemoteChunkStores;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.config.HostPort;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.rpc.ClusterTls;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.unit.Durations;
+import io.coffer.deploy.server.StartException;
+import io.coffer.metaserver.restore.DiskSurvey;
+import io.coffer.metaserver.restore.RestoredMetadata;
+import io.coffer.metaserver.rpc.CallerRights;
+import io.coffer.metaserver.rpc.MetadataEndpoint;
+import io.coffer.metaserver.rpc.RollCall;
+import io.grpc.ServerBuilder;
+import io.grpc.netty.NettyServerBuilder;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the dataservers of a cluster that is being restored, and surveys their disks. Those of the backup are looked for where they were. Those that joined
+ * or moved since, and those that start now, call the metaserver's address, where a {@link RollCall} listens. Used by one thread.
+ */
+final class SurvivingDataservers implements AutoCloseable {
+    /** Within this time every dataserver that runs has sent several heartbeats. */
+    private static final Duration LISTENING = Duration.ofSeconds(5);
+
+    private static final Duration PAUSE = Duration.ofMillis(500);
+
+    private final DiskSurvey survey;
+    private final ClusterMap backedUp;
+    private final Consumer<String> out;
+    private final RollCall rollCall;
+    private final MetadataEndpoint endpoint;
+    private final RemoteChunkStores stores;
+    private final Set<NodeId> surveyed = new HashSet<>();
+
+    SurvivingDataservers(
+            RestoredMetadata states, NodeIdentity self, ClusterTls tls, HostPort address, Consumer<String> out)
+            throws RefusedException, StartException {
+        this.survey = states.survey();
+        this.backedUp = states.map();
+        this.out = out;
+        this.rollCall = new RollCall(states.ask(new ClusterQuery.GetClusterId()), backedUp);
+        ServerBuilder<?> server =
+                NettyServerBuilder.forAddress(new InetSocketAddress(address.host(), address.port()), tls.server());
+        CallerRights.guard(server, backedUp.removed()::containsKey);
+        try {
+            this.endpoint = MetadataEndpoint.open(server, List.of(rollCall));
+        } catch (IOException e) {
+            throw new StartException("can't listen for dataservers at " + address + ": " + e.getMessage(), e);
+        }
+        this.stores = new RemoteChunkStores(
+                () -> ClusterMap.of(1, known(), List.of(), List.of()),
+                new RemoteChunkStores.Caller(self.cluster(), self.node(), null, tls.chunkClient()),
+                ChunkClientOptions.DEFAULT);
+    }
+
+    /** Returns when all are surveyed, or when none of the missing ones has come for as long as {@code patience}. */
+    void survey(Duration patience) throws InterruptedException {
+        long lastNews = System.nanoTime();
+        List<Node> announced = List.of();
+        while (true) {
+            Thread.sleep(PAUSE);
+            for (Node node : missing()) {
+                if (survey(node)) {
+                    lastNews = System.nanoTime();
+                }
+            }
+            Duration quiet = Duration.ofNanos(System.nanoTime() - lastNews);
+            List<Node> missing = missing();
+            if (quiet.compareTo(LISTENING) < 0) {
+                continue;
+            }
+            if (missing.isEmpty() || quiet.compareTo(patience) >= 0) {
+                break;
+            }
+            if (!missing.equals(announced)) {
+                announced = missing;
+                out.accept("Waiting up to " + Durations.print(patience) + " for " + labels(missing)
+                        + ": start every dataserver that is left.");
+            }
+        }
+        if (!missing().isEmpty()) {
+            out.accept(
+                    "No answer from " + labels(missing()) + ": what is only there counts as lost until it comes back.");
+        }
+    }
+
+    private boolean survey(Node node) {
+        Optional<ChunkStore> store = stores.of(node.id());
+        if (store.isEmpty()) {
+            return false;
+        }
+        try {
+            survey.add(
+                    node.withState(Node.State.UP), store.get(), trouble -> out.accept(node.label() + ": " + trouble));
+        } catch (ChunkException e) {
+            return false;
+        }
+        surveyed.add(node.id());
+        out.accept("Compared " + node.label() + " with the backup.");
+        return true;
+    }
+
+    private List<Node> known() {
+        Map<NodeId, Node> nodes = new HashMap<>(backedUp.nodes());
+        nodes.putAll(rollCall.heard());
+        return nodes.values().stream()
+                .filter(node -> node.role() == Node.Role.DATASERVER)
+                .sorted(Comparator.comparing(Node::label))
+                .toList();
+    }
+
+    private List<Node> missing() {
+        return known().stream().filter(node -> !surveyed.contains(node.id())).toList();
+    }
+
+    private static String labels(List<Node> nodes) {
+        return nodes.stream().map(Node::label).collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public void close() {
+        stores.close();
+        endpoint.close();
+    }
+}

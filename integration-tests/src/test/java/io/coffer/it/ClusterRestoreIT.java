@@ -1,0 +1,201 @@
+package io.coffer.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.rules.Checkout;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.S3Object;
+
+/** A cluster of processes loses all its metaservers while clients write, and is restored by the commands of docs/operations/restore.md. */
+@OwnCluster
+class ClusterRestoreIT {
+    private static final String BUCKET = "kept";
+    private static final int CLIENTS = 8;
+    private static final int COPIES = 2;
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    @TempDir
+    private Path temp;
+
+    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+
+    @Test
+    void eachObjectOfTheBackupIsThereAndLaterOnesAreReported() throws Exception {
+        String directory = temp.resolve("cluster").toString();
+        Files.writeString(temp.resolve("passphrase"), "four words and more\n");
+        try (ClusterProcesses cluster = ClusterProcesses.start(Path.of(directory), 3, COPIES, 1);
+                S3Client s3 = client(cluster.gateways().getFirst())) {
+            s3.createBucket(request -> request.bucket(BUCKET));
+            List<Thread> clients = IntStream.range(0, CLIENTS)
+                    .mapToObj(i -> Thread.ofPlatform().daemon().start(() -> write(s3, "client-" + i + "/")))
+                    .toList();
+            awaitMore(100);
+            Set<String> before = Set.copyOf(acknowledged);
+            String id = cluster.adminStatus(0).path("clusterId").asString();
+            run(cluster, "backup.md", " create ");
+            awaitMore(100);
+            ListObjectsV2Response firstPage =
+                    s3.listObjectsV2(request -> request.bucket(BUCKET).maxKeys(3));
+            for (String metaserver : cluster.names("metaserver")) {
+                cluster.kill(metaserver);
+            }
+            clients.forEach(Thread::interrupt);
+            loseMetaservers(cluster);
+
+            assertThat(CofferCommand.end(Map.of(), "cluster", "start", "--dir", directory)
+                            .complaints())
+                    .contains("cluster restore");
+            String report = run(cluster, "restore.md", " --config ");
+            for (Thread client : clients) {
+                client.join();
+            }
+            CofferCommand.run("cluster", "start", "--dir", directory);
+
+            // The gateway and the dataservers have run all the time.
+            List<String> restored = readAll(s3);
+            assertThat(restored).containsAll(before);
+            assertThat(report).contains("Nothing of the backup is lost");
+            Matcher later = Pattern.compile("(\\d+) chunks of .* are not in the backup, stored from")
+                    .matcher(report);
+            assertThat(later.find()).as(report).isTrue();
+            long missing = acknowledged.stream()
+                    .filter(key -> isLarge(key) && !restored.contains(key))
+                    .count();
+            assertThat(missing).isPositive();
+            assertThat(Long.parseLong(later.group(1))).isGreaterThanOrEqualTo(COPIES * missing);
+            assertThat(s3
+                            .listObjectsV2Paginator(request ->
+                                    request.bucket(BUCKET).continuationToken(firstPage.nextContinuationToken()))
+                            .contents()
+                            .stream()
+                            .map(S3Object::key))
+                    .containsExactlyElementsOf(restored.stream()
+                            .filter(key ->
+                                    key.compareTo(firstPage.contents().getLast().key()) > 0)
+                            .toList());
+            IntStream.range(0, CLIENTS).forEach(i -> put(s3, "after/" + i));
+            cluster.names("metaserver").forEach(cluster::awaitMember);
+            assertThat(cluster.adminStatus(0).path("clusterId").asString()).isEqualTo(id);
+            assertThat(cluster.adminStatus(0).path("nodes").asInt()).isEqualTo(3 + COPIES + 1);
+
+            // Once more, with everything stopped.
+            run(cluster, "restore.md", " --take-over");
+            cluster.stop();
+            loseMetaservers(cluster);
+            assertThat(run(cluster, "restore.md", " cluster restore ")).contains("Nothing of the backup is lost");
+            assertThat(readAll(s3)).containsAll(restored).contains("after/0");
+        }
+    }
+
+    /** Runs the command of a page that has these words, with the paths of this test. */
+    private String run(ClusterProcesses cluster, String page, String words) throws Exception {
+        String line = Files.readString(
+                        Checkout.directory().resolve("docs/operations").resolve(page))
+                .lines()
+                .map(String::strip)
+                .filter(text -> text.startsWith("./coffer ") && text.contains(words))
+                .findFirst()
+                .orElseThrow();
+        Map<String, Path> paths = Map.of(
+                "/backup/coffer", temp.resolve("backups"),
+                "/etc/coffer/backup.key", temp.resolve("passphrase"),
+                "/etc/coffer/metaserver.yaml", cluster.directory("metaserver-2").resolve("config.yaml"),
+                "/tmp/cluster", temp.resolve("cluster"));
+        return CofferCommand.run(
+                Map.of("COFFER_ADMIN", cluster.admin(0).toString()),
+                Stream.of(line.split(" "))
+                        .skip(1)
+                        .map(word -> Objects.toString(paths.get(word), word))
+                        .toArray(String[]::new));
+    }
+
+    private static void loseMetaservers(ClusterProcesses cluster) throws IOException {
+        for (String metaserver : cluster.names("metaserver")) {
+            RealFileSystem.at(cluster.directory(metaserver)).deleteRecursively("data");
+        }
+    }
+
+    private void write(S3Client s3, String prefix) {
+        try {
+            for (int i = 0; !Thread.currentThread().isInterrupted(); i++) {
+                put(s3, prefix + i);
+                LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+            }
+        } catch (SdkException e) {
+            // The metaservers are gone.
+        }
+    }
+
+    private void put(S3Client s3, String key) {
+        s3.putObject(request -> request.bucket(BUCKET).key(key), RequestBody.fromBytes(content(key)));
+        acknowledged.add(key);
+    }
+
+    /** Compares every object that is listed, and returns their keys. */
+    private static List<String> readAll(S3Client s3) {
+        List<String> keys = s3.listObjectsV2Paginator(request -> request.bucket(BUCKET)).contents().stream()
+                .map(S3Object::key)
+                .toList();
+        for (String key : keys) {
+            assertThat(s3.getObjectAsBytes(request -> request.bucket(BUCKET).key(key))
+                            .asByteArray())
+                    .as(key)
+                    .isEqualTo(content(key));
+        }
+        return keys;
+    }
+
+    /** Whether the object is on the dataservers, and not in the metadata. */
+    private static boolean isLarge(String key) {
+        return key.hashCode() % 2 == 0;
+    }
+
+    private static byte[] content(String key) {
+        byte[] content = new byte[isLarge(key) ? 50_000 : 100];
+        new Random(key.hashCode()).nextBytes(content);
+        return content;
+    }
+
+    private void awaitMore(int objects) {
+        int wanted = acknowledged.size() + objects;
+        Awaitility.await().atMost(PATIENCE).until(() -> acknowledged.size() >= wanted);
+    }
+
+    private static S3Client client(URI endpoint) {
+        return S3Client.builder()
+                .endpointOverride(endpoint)
+                .region(Region.US_EAST_1)
+                .forcePathStyle(true)
+                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .credentialsProvider(StaticCredentialsProvider.create(
+                        AwsBasicCredentials.create(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY)))
+                .build();
+    }
+}

@@ -1,0 +1,19 @@
+package io.coffer.metaserver.image;
+
+import java.util.List;
+
+/**
+ * The files of one group's state at one moment.
+ *
+ * @param name what its {@link ImageSource} calls it
+ * @param applied the last log entry that it has for sure
+ * @param version of the cluster, which the group had reached
+ */
+public record GroupImage(String name, long applied, int version, List<File> files) {
+    public GroupImage {
+        files = List.copyOf(files);
+    }
+
+    /** @param mark equal for files of equal content, also in other images; empty for a file that has to be read to know */
+    public record File(String name, long length, String mark) {}
+}

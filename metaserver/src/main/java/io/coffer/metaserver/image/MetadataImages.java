@@ -1,0 +1,116 @@
+package io.coffer.metaserver.image;
+
+import io.coffer.common.id.GroupId;
+import io.coffer.metaserver.consensus.GroupImages;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An image of every group of a cluster, wherever its members are: what one backup copies. Close it soon, also when the copy hangs. Thread-safe. */
+public final class MetadataImages implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataImages.class);
+
+    private final SortedMap<GroupId, Held> held = new ConcurrentSkipListMap<>();
+
+    private record Held(ImageSource source, GroupImage image) {}
+
+    /**
+     * A file of one of the images.
+     *
+     * @param path where a restore expects it
+     */
+    public record Entry(String path, GroupId group, GroupImage.File file) {}
+
+    private MetadataImages() {}
+
+    /**
+     * Takes the images one after the other and the system group's last, so that it has whatever the others name: volumes, accounts, and keys.
+     *
+     * @param sources the servers that have each group, in the order in which they are asked
+     */
+    public static MetadataImages take(SortedMap<GroupId, List<ImageSource>> sources) throws IOException {
+        MetadataImages taken = new MetadataImages();
+        try {
+            for (Map.Entry<GroupId, List<ImageSource>> group :
+                    sources.reversed().entrySet()) {
+                taken.held.put(group.getKey(), takeFromAny(group.getKey(), group.getValue()));
+                taken.keep();
+            }
+            return taken;
+        } catch (IOException | RuntimeException e) {
+            taken.close();
+            throw e;
+        }
+    }
+
+    private static Held takeFromAny(GroupId group, List<ImageSource> sources) throws IOException {
+        List<String> reasons = new ArrayList<>();
+        for (ImageSource source : sources) {
+            try {
+                return new Held(source, source.take(group));
+            } catch (InterruptedIOException e) {
+                throw e;
+            } catch (IOException e) {
+                reasons.add(String.valueOf(e.getMessage()));
+            }
+        }
+        throw new IOException("metadata group " + group.value() + " can't be copied: " + String.join("; ", reasons));
+    }
+
+    public List<Entry> entries() {
+        List<Entry> entries = new ArrayList<>();
+        held.forEach((group, one) -> one.image()
+                .files()
+                .forEach(file -> entries.add(new Entry(GroupImages.stateOf(group) + "/" + file.name(), group, file))));
+        return entries;
+    }
+
+    /** The last log entry that each group's image has for sure. */
+    public SortedMap<GroupId, Long> applied() {
+        SortedMap<GroupId, Long> applied = new TreeMap<>();
+        held.forEach((group, one) -> applied.put(group, one.image().applied()));
+        return applied;
+    }
+
+    /** The version of the cluster that a program has to know to open all of them. */
+    public int version() {
+        return held.values().stream()
+                .mapToInt(one -> one.image().version())
+                .max()
+                .orElseThrow();
+    }
+
+    /** Fills {@code target}, which takes at most {@link ImageSource#MAX_READ_BYTES}. */
+    public void read(Entry entry, long offset, ByteBuffer target) throws IOException {
+        Held one = Objects.requireNonNull(held.get(entry.group()));
+        one.source().read(one.image().name(), entry.file().name(), offset, target);
+    }
+
+    /** See {@link ImageSource#keep}. */
+    public void keep() throws IOException {
+        for (Held one : held.values()) {
+            one.source().keep(one.image().name());
+        }
+    }
+
+    /** Gives their space back. Whoever still reads fails. */
+    @Override
+    public void close() {
+        held.forEach((group, one) -> {
+            try {
+                one.source().release(one.image().name());
+            } catch (IOException e) {
+                LOG.info("the image of group {} is deleted later: {}", group.value(), e.getMessage());
+            }
+        });
+    }
+}

@@ -1,0 +1,99 @@
+package io.coffer.metaserver.restore;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.MetadataGroup;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.RemovedNode;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.metaserver.state.cluster.ClusterRows;
+import io.coffer.metaserver.state.cluster.DiskReport;
+import io.coffer.metaserver.store.Transaction;
+import java.util.List;
+
+/** Makes the cluster map of a restored system group say what there is now, instead of what there was at the time of the backup. */
+final class RenewedMap {
+    private final Transaction tx;
+    private final ClusterMap before;
+    private final long nowMillis;
+
+    RenewedMap(Transaction tx, ClusterMap before, long nowMillis) {
+        this.tx = tx;
+        this.before = before;
+        this.nowMillis = nowMillis;
+    }
+
+    /**
+     * Leaves one metaserver, with all groups. The former ones count as removed, so that every node refuses one that comes back. Gateways keep nothing, and those
+     * that are still there register again.
+     */
+    void replaceMetaservers(Node founder) {
+        for (Node node : before.nodes().values()) {
+            if (node.role() != Node.Role.DATASERVER) {
+                tx.delete(ClusterRows.NODES, ClusterRows.node(node.id()));
+            }
+            if (node.role() == Node.Role.METASERVER) {
+                tx.put(
+                        ClusterRows.REMOVED_NODES,
+                        ClusterRows.removedNode(node.id()),
+                        new RemovedNode(node.id(), nowMillis));
+            }
+        }
+        put(founder);
+        for (GroupId group : before.groups().keySet()) {
+            tx.put(ClusterRows.GROUPS, ClusterRows.group(group), new MetadataGroup(group, List.of(founder.id())));
+        }
+    }
+
+    /** Takes in the nodes and disks that were found, and puts each volume where its chunks are. */
+    void adopt(DiskSurvey survey) {
+        survey.nodes().forEach(this::put);
+        survey.disks().forEach((place, disk) -> {
+            tx.put(
+                    ClusterRows.DISKS,
+                    ClusterRows.disk(disk.disk()),
+                    new Disk(
+                            disk.disk(), place.node(), disk.path(), disk.state(), disk.totalBytes(), disk.freeBytes()));
+            if (!before.disks().containsKey(disk.disk())) {
+                tx.put(
+                        ClusterRows.DISK_REPORTS,
+                        ClusterRows.diskReport(disk.disk()),
+                        new DiskReport(disk.sequence(), nowMillis));
+            }
+        });
+        for (Volume volume : before.volumes().values()) {
+            Volume moved = survey.relocate(volume);
+            // Disks refuse an epoch that is lower than one that they have seen.
+            long epoch = RestoredMetadata.after(volume.epoch(), nowMillis);
+            tx.put(
+                    ClusterRows.VOLUMES,
+                    ClusterRows.volume(volume.id()),
+                    new Volume(moved.id(), epoch, moved.policy(), moved.scheme(), moved.state(), moved.members()));
+        }
+    }
+
+    /** Names are unique. A node whose name has gone to another one since the backup is called by its id. */
+    private void put(Node node) {
+        for (NodeId id : before.nodes().keySet()) {
+            Node other = tx.get(ClusterRows.NODES, ClusterRows.node(id));
+            if (other != null && other.name().equals(node.name())) {
+                tx.put(
+                        ClusterRows.NODES,
+                        ClusterRows.node(id),
+                        new Node(
+                                id,
+                                other.role(),
+                                "",
+                                other.location(),
+                                other.address(),
+                                other.peerAddress(),
+                                other.state(),
+                                other.draining()));
+            }
+        }
+        Node known = before.nodes().get(node.id());
+        tx.put(ClusterRows.NODES, ClusterRows.node(node.id()), node.withDraining(known != null && known.draining()));
+    }
+}

@@ -1,0 +1,96 @@
+package io.coffer.metaserver.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.metaserver.restore.DiskSurvey.Holder;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Ten extents of a volume were found; the cases differ in where. */
+final class VolumeRelocationTest {
+    private static final Member.Place A = place(1);
+    private static final Member.Place B = place(2);
+    private static final Member.Place C = place(3);
+
+    private static Member.Place place(int number) {
+        return new Member.Place(new NodeId(new UUID(0, number)), new DiskId(new UUID(1, number)));
+    }
+
+    private static Volume on(Member.Place... places) {
+        ProtectionScheme scheme = new ProtectionScheme.Replicated(places.length);
+        return new Volume(
+                new VolumeId(1),
+                1,
+                scheme.toString(),
+                scheme,
+                Volume.State.OPEN,
+                Stream.of(places)
+                        .map(place -> new Member(place.node(), place.disk()))
+                        .toList());
+    }
+
+    private static Volume relocate(Volume volume, Map<Holder, Long> chunks, Member.Place... listed) {
+        return new VolumeRelocation(volume, chunks, 10, Set.of(listed)).result();
+    }
+
+    @Test
+    void membersStayThatHaveEverythingOrAreAway() {
+        assertThat(relocate(on(A, B), Map.of(new Holder(0, A), 10L, new Holder(0, C), 10L), A, C))
+                .isEqualTo(on(A, B));
+    }
+
+    @Test
+    void aSlotGoesToTheDiskThatItWasDrainedTo() {
+        assertThat(relocate(on(A), Map.of(new Holder(0, A), 3L, new Holder(0, B), 10L), A, B))
+                .isEqualTo(on(B));
+    }
+
+    @Test
+    void aFormerDiskThatIsAwayStaysAPlaceToReadFrom() {
+        Member member =
+                relocate(on(A), Map.of(new Holder(0, B), 10L), B).members().getFirst();
+        assertThat(member.place()).isEqualTo(B);
+        assertThat(member.previous()).isEqualTo(A);
+        assertThat(member.isBehindFromTheStart()).isFalse();
+    }
+
+    @Test
+    void aSlotThatIsSplitOverTwoDisksKeepsBoth() {
+        Member member = relocate(on(A), Map.of(new Holder(0, A), 6L, new Holder(0, B), 4L), A, B)
+                .members()
+                .getFirst();
+        assertThat(member.place()).isEqualTo(A);
+        assertThat(member.previous()).isEqualTo(B);
+    }
+
+    @Test
+    void aMemberThatLacksChunksIsBehind() {
+        assertThat(relocate(on(A, B), Map.of(new Holder(0, A), 10L, new Holder(1, B), 9L), A, B)
+                        .members())
+                .extracting(Member::isCurrent)
+                .containsExactly(true, false);
+    }
+
+    @Test
+    void aDiskThatHasAnotherSlotNowIsNoMemberTwice() {
+        List<Member> members =
+                relocate(on(A, B), Map.of(new Holder(0, B), 10L), A, B).members();
+        assertThat(members).extracting(Member::place).containsExactly(B, A);
+        assertThat(members).extracting(Member::isCurrent).containsExactly(true, false);
+    }
+
+    @Test
+    void copiesThatWereAddedSinceTheBackupAreMembers() {
+        assertThat(relocate(on(A), Map.of(new Holder(1, B), 10L), B)).isEqualTo(on(A, B));
+    }
+}
