@@ -38,6 +38,10 @@ public record Disk(DiskId id, NodeId node, String path, State state, long totalB
         }
     }
 
+    public Disk withReport(State newState, long newTotalBytes, long newFreeBytes) {
+        return new Disk(id, node, path, newState, newTotalBytes, newFreeBytes);
+    }
+
     public ValueMessages.Disk toMessage() {
         return ValueMessages.Disk.newBuilder()
                 .setId(IdCodec.encode(id))

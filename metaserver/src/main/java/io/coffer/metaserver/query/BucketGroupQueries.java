@@ -1,6 +1,5 @@
 package io.coffer.metaserver.query;
 
-import io.coffer.common.metadata.BucketGroupQuery;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -41,21 +40,18 @@ public final class BucketGroupQueries implements GroupQueries {
 
     @Override
     public Reply answer(GroupStore store, Query<?> query) throws RefusedException {
-        if (!(query instanceof BucketGroupQuery<?> bucket)) {
-            throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a query of a bucket group");
-        }
         try (Snapshot snapshot = store.snapshot()) {
-            return answer(store, snapshot, bucket);
+            return answer(store, snapshot, query);
         }
     }
 
     @Override
     public Optional<Reply> answerFromMemory(GroupStore store, Query<?> query) throws RefusedException {
-        if (!(query instanceof BucketGroupQuery<?> bucket) || !isShort(bucket)) {
+        if (!isShort(query)) {
             return Optional.empty();
         }
         try (Snapshot memory = store.memory()) {
-            return Optional.of(answer(store, memory, bucket));
+            return Optional.of(answer(store, memory, query));
         } catch (NotInMemoryException e) {
             return Optional.empty();
         }
@@ -66,14 +62,14 @@ public final class BucketGroupQueries implements GroupQueries {
     }
 
     /** Whether a few rows answer it, which are read one by one. */
-    private static boolean isShort(BucketGroupQuery<?> query) {
+    private static boolean isShort(Query<?> query) {
         return query instanceof ObjectQuery.GetObject
                 || query instanceof ObjectQuery.ReadRuns
                 || query instanceof UploadQuery.GetUpload
                 || query instanceof GetUsage;
     }
 
-    private Reply answer(GroupStore store, Reader reader, BucketGroupQuery<?> query) throws RefusedException {
+    private Reply answer(GroupStore store, Reader reader, Query<?> query) throws RefusedException {
         return switch (query) {
             case ObjectQuery<?> aboutObjects ->
                 switch (aboutObjects) {

@@ -5,7 +5,6 @@ import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.SystemGroupQuery;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.cluster.ClusterQuery;
@@ -79,26 +78,23 @@ public final class SystemGroupQueries implements GroupQueries {
 
     @Override
     public Reply answer(GroupStore store, Query<?> query) throws RefusedException {
-        if (!(query instanceof SystemGroupQuery<?> system)) {
-            throw new RefusedException(Refusal.INVALID_ARGUMENT, "not a query of the system group");
-        }
-        return answer(system, store::snapshot);
+        return answer(query, store::snapshot);
     }
 
     @Override
     public Optional<Reply> answerFromMemory(GroupStore store, Query<?> query) throws RefusedException {
         // The map of a large cluster would keep the caller busy.
-        if (!(query instanceof SystemGroupQuery<?> system) || query instanceof ClusterQuery.GetClusterMap) {
+        if (query instanceof ClusterQuery.GetClusterMap) {
             return Optional.empty();
         }
         try {
-            return Optional.of(answer(system, store::memory));
+            return Optional.of(answer(query, store::memory));
         } catch (NotInMemoryException e) {
             return Optional.empty();
         }
     }
 
-    private Reply answer(SystemGroupQuery<?> query, Supplier<Snapshot> rows) throws RefusedException {
+    private Reply answer(Query<?> query, Supplier<Snapshot> rows) throws RefusedException {
         boolean remembered = isRemembered(query);
         long revision = memory.revision();
         Reply known = remembered ? memory.get(query, revision) : null;
@@ -114,11 +110,11 @@ public final class SystemGroupQueries implements GroupQueries {
         }
     }
 
-    private static boolean isRemembered(SystemGroupQuery<?> query) {
+    private static boolean isRemembered(Query<?> query) {
         return query instanceof BucketQuery.GetBucket || query instanceof AccountQuery.GetAccessKey;
     }
 
-    private Reply answer(Reader reader, SystemGroupQuery<?> query) throws RefusedException {
+    private Reply answer(Reader reader, Query<?> query) throws RefusedException {
         return switch (query) {
             case BucketQuery<?> q -> BucketQueries.answer(reader, q);
             case AccountQuery<?> q -> AccountQueries.answer(reader, q);

@@ -178,4 +178,20 @@ final class BucketChecks {
                 .map(ExtentSlice::extent)
                 .toList();
     }
+
+    /** Adds a version to the model, and remembers the one that it replaces. */
+    void add(String key, Version version) {
+        if (version.nullVersion()) {
+            Version replaced = model.find(key, VersionSelector.NULL);
+            if (replaced != null) {
+                remember(key, replaced);
+            }
+        }
+        model.add(key, version);
+    }
+
+    void remove(String key, Version version) {
+        remember(key, version);
+        model.remove(key, version);
+    }
 }

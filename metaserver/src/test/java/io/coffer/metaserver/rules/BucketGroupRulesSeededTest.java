@@ -160,7 +160,7 @@ class BucketGroupRulesSeededTest {
         PutReply reply = tell(command, expected);
         if (reply != null) {
             assertThat(reply.nullVersion()).isEqualTo(versioning != Versioning.ENABLED);
-            add(key, new Version(sequence(reply.version()), reply.nullVersion(), false, etag, content, parts));
+            checks.add(key, new Version(sequence(reply.version()), reply.nullVersion(), false, etag, content, parts));
         }
     }
 
@@ -214,7 +214,7 @@ class BucketGroupRulesSeededTest {
             content.addAll(added);
             assertThat(reply.size()).isEqualTo(size + bytes);
             assertThat(reply.etag().indexOf('-') > 0).isEqualTo(current != null);
-            add(
+            checks.add(
                     key,
                     new Version(
                             sequence(reply.version()), reply.nullVersion(), false, reply.etag(), content, List.of()));
@@ -249,7 +249,7 @@ class BucketGroupRulesSeededTest {
                 expected);
         if (reply != null) {
             assertThat(reply.size()).isEqualTo(ModelBucket.length(content));
-            add(
+            checks.add(
                     key,
                     new Version(
                             sequence(reply.version()), reply.nullVersion(), false, reply.etag(), content, List.of()));
@@ -280,7 +280,7 @@ class BucketGroupRulesSeededTest {
                                 : null),
                 expected);
         if (reply != null && source != null) {
-            add(
+            checks.add(
                     key,
                     new Version(
                             sequence(reply.version()),
@@ -290,10 +290,10 @@ class BucketGroupRulesSeededTest {
                             source.content(),
                             source.parts()));
             if (model.deletesPlainly(from, versioning)) {
-                remove(from, source);
+                checks.remove(from, source);
             } else {
                 long marker = sequence(group.get(from).version().version());
-                add(from, new Version(marker, versioning != Versioning.ENABLED, true, "", List.of(), List.of()));
+                checks.add(from, new Version(marker, versioning != Versioning.ENABLED, true, "", List.of(), List.of()));
             }
         }
     }
@@ -344,7 +344,7 @@ class BucketGroupRulesSeededTest {
         if (model.deletesPlainly(key, versioning)) {
             assertThat(reply.version()).isNull();
             if (current != null) {
-                remove(key, current);
+                checks.remove(key, current);
             }
         } else {
             assertThat(reply.deleteMarker()).isTrue();
@@ -352,7 +352,7 @@ class BucketGroupRulesSeededTest {
             VersionId id = reply.version();
             assertThat(id).isNotNull();
             if (id != null) {
-                add(key, new Version(sequence(id), reply.nullVersion(), true, "", List.of(), List.of()));
+                checks.add(key, new Version(sequence(id), reply.nullVersion(), true, "", List.of(), List.of()));
             }
         }
     }
@@ -368,7 +368,7 @@ class BucketGroupRulesSeededTest {
             assertThat(reply)
                     .isEqualTo(new DeleteReply(
                             null, new VersionId(version.sequence()), version.nullVersion(), version.marker()));
-            remove(key, version);
+            checks.remove(key, version);
         }
     }
 
@@ -476,7 +476,7 @@ class BucketGroupRulesSeededTest {
             assertThat(reply.size()).isEqualTo(ModelBucket.length(content));
             Version version = new Version(sequence(reply.version()), reply.nullVersion(), false, etag, content, sizes);
             model.uploads.remove(id);
-            add(key, version);
+            checks.add(key, version);
             assertThat(tell(command, null)).isEqualTo(reply);
         }
     }
@@ -586,20 +586,5 @@ class BucketGroupRulesSeededTest {
         assertThat(id.sequence()).isGreaterThan(lastSequence);
         lastSequence = id.sequence();
         return lastSequence;
-    }
-
-    private void add(String key, Version version) {
-        if (version.nullVersion()) {
-            Version replaced = model.find(key, VersionSelector.NULL);
-            if (replaced != null) {
-                checks.remember(key, replaced);
-            }
-        }
-        model.add(key, version);
-    }
-
-    private void remove(String key, Version version) {
-        checks.remember(key, version);
-        model.remove(key, version);
     }
 }

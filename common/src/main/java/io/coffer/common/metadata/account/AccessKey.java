@@ -27,6 +27,10 @@ public record AccessKey(
         return "AccessKey[" + accessKey + ", " + account + ", enabled=" + enabled + "]";
     }
 
+    public AccessKey withEnabled(boolean now) {
+        return new AccessKey(accessKey, account, sealedSecret, description, now, createdMillis);
+    }
+
     public ValueMessages.AccessKey toMessage() {
         return ValueMessages.AccessKey.newBuilder()
                 .setAccessKey(accessKey)

@@ -20,6 +20,10 @@ public record Account(
         boolean root,
         boolean enabled,
         long createdMillis) {
+    public Account withEnabled(boolean now) {
+        return new Account(id, canonicalId, name, email, root, now, createdMillis);
+    }
+
     public ValueMessages.Account toMessage() {
         return ValueMessages.Account.newBuilder()
                 .setId(IdCodec.encode(id))

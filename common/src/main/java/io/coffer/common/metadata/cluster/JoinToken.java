@@ -28,6 +28,10 @@ public record JoinToken(
         keyHash = keyHash.asReadOnlyBuffer();
     }
 
+    public JoinToken redeemedBy(NodeId redeemer, ByteBuffer redeemerKeyHash) {
+        return new JoinToken(id, role, secretHash, expiresMillis, redeemer, redeemerKeyHash);
+    }
+
     public ValueMessages.JoinToken toMessage() {
         ValueMessages.JoinToken.Builder m = ValueMessages.JoinToken.newBuilder()
                 .setId(id)

@@ -36,13 +36,13 @@ public record CompleteReply(
         return m.build();
     }
 
-    public static CompleteReply fromMessage(ReplyMessages.CompleteReply r) {
+    public static CompleteReply fromMessage(ReplyMessages.CompleteReply m) {
         return new CompleteReply(
-                new VersionId(r.getVersion()),
-                r.getNullVersion(),
-                r.getEtag(),
-                r.getSize(),
-                r.getModifiedMillis(),
-                r.hasChecksum() ? StoredChecksum.fromMessage(r.getChecksum()) : null);
+                new VersionId(m.getVersion()),
+                m.getNullVersion(),
+                m.getEtag(),
+                m.getSize(),
+                m.getModifiedMillis(),
+                m.hasChecksum() ? StoredChecksum.fromMessage(m.getChecksum()) : null);
     }
 }

@@ -30,12 +30,12 @@ public record DeleteReply(
                 .build();
     }
 
-    public static DeleteReply fromMessage(ReplyMessages.DeleteReply r) {
+    public static DeleteReply fromMessage(ReplyMessages.DeleteReply m) {
         return new DeleteReply(
-                Refusal.fromMessage(r.getRefusal()),
-                versionOrNull(r.getVersion()),
-                r.getNullVersion(),
-                r.getDeleteMarker());
+                Refusal.fromMessage(m.getRefusal()),
+                versionOrNull(m.getVersion()),
+                m.getNullVersion(),
+                m.getDeleteMarker());
     }
 
     private static @Nullable VersionId versionOrNull(long sequence) {

@@ -55,18 +55,18 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
             envelope.setPutObject(m);
         }
 
-        public static PutObject fromMessage(CommandMessages.PutObject c) {
+        public static PutObject fromMessage(CommandMessages.PutObject m) {
             return new PutObject(
-                    PartitionRef.fromMessage(c.getPartition()),
-                    c.getKey(),
-                    IdCodec.account(c.getOwner()),
-                    c.getEtag(),
-                    c.getSize(),
-                    c.hasChecksum() ? StoredChecksum.fromMessage(c.getChecksum()) : null,
-                    ObjectAttributes.fromMessage(c.getAttributes()),
-                    Payload.fromMessage(c.getPayload()),
-                    WriteCondition.fromMessage(c.getCondition()),
-                    Versioning.fromMessage(c.getVersioning()));
+                    PartitionRef.fromMessage(m.getPartition()),
+                    m.getKey(),
+                    IdCodec.account(m.getOwner()),
+                    m.getEtag(),
+                    m.getSize(),
+                    m.hasChecksum() ? StoredChecksum.fromMessage(m.getChecksum()) : null,
+                    ObjectAttributes.fromMessage(m.getAttributes()),
+                    Payload.fromMessage(m.getPayload()),
+                    WriteCondition.fromMessage(m.getCondition()),
+                    Versioning.fromMessage(m.getVersioning()));
         }
     }
 

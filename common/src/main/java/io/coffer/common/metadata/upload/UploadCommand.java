@@ -92,16 +92,16 @@ public sealed interface UploadCommand<R extends Reply> extends BucketGroupComman
             envelope.setPutPart(m);
         }
 
-        public static PutPart fromMessage(CommandMessages.PutPart c) {
+        public static PutPart fromMessage(CommandMessages.PutPart m) {
             return new PutPart(
-                    PartitionRef.fromMessage(c.getPartition()),
-                    c.getKey(),
-                    IdCodec.upload(c.getUpload()),
-                    c.getNumber(),
-                    c.getEtag(),
-                    c.getSize(),
-                    c.hasChecksum() ? StoredChecksum.fromMessage(c.getChecksum()) : null,
-                    Payload.fromMessage(c.getPayload()));
+                    PartitionRef.fromMessage(m.getPartition()),
+                    m.getKey(),
+                    IdCodec.upload(m.getUpload()),
+                    m.getNumber(),
+                    m.getEtag(),
+                    m.getSize(),
+                    m.hasChecksum() ? StoredChecksum.fromMessage(m.getChecksum()) : null,
+                    Payload.fromMessage(m.getPayload()));
         }
     }
 
@@ -141,16 +141,16 @@ public sealed interface UploadCommand<R extends Reply> extends BucketGroupComman
             envelope.setCompleteUpload(m);
         }
 
-        public static CompleteUpload fromMessage(CommandMessages.CompleteUpload c) {
+        public static CompleteUpload fromMessage(CommandMessages.CompleteUpload m) {
             return new CompleteUpload(
-                    PartitionRef.fromMessage(c.getPartition()),
-                    c.getKey(),
-                    IdCodec.upload(c.getUpload()),
-                    Messages.map(c.getPartsList(), PartName::fromMessage),
-                    c.hasExpectedSize() ? c.getExpectedSize() : -1,
-                    c.hasExpectedChecksum() ? StoredChecksum.fromMessage(c.getExpectedChecksum()) : null,
-                    WriteCondition.fromMessage(c.getCondition()),
-                    Versioning.fromMessage(c.getVersioning()));
+                    PartitionRef.fromMessage(m.getPartition()),
+                    m.getKey(),
+                    IdCodec.upload(m.getUpload()),
+                    Messages.map(m.getPartsList(), PartName::fromMessage),
+                    m.hasExpectedSize() ? m.getExpectedSize() : -1,
+                    m.hasExpectedChecksum() ? StoredChecksum.fromMessage(m.getExpectedChecksum()) : null,
+                    WriteCondition.fromMessage(m.getCondition()),
+                    Versioning.fromMessage(m.getVersioning()));
         }
     }
 

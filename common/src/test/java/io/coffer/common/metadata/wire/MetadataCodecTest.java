@@ -95,6 +95,14 @@ class MetadataCodecTest {
     }
 
     @Test
+    void everyKindOfMessageHasOneRecord() {
+        assertThat(commands())
+                .hasSameSizeAs(CommandMessages.Command.getDescriptor().getFields());
+        assertThat(queries()).hasSameSizeAs(QueryMessages.Query.getDescriptor().getFields());
+        assertThat(replies()).hasSameSizeAs(ReplyMessages.Reply.getDescriptor().getFields());
+    }
+
+    @Test
     void attributesHaveOneEncodingWhateverTheirOrder() {
         ObjectAttributes attributes =
                 new ObjectAttributes(Map.of("content-type", "a", "expires", "b"), Map.of("z", "1", "b", "2", "a", "3"));

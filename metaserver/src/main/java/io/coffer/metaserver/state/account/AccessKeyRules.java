@@ -36,16 +36,7 @@ final class AccessKeyRules {
 
     static Reply setEnabled(Transaction tx, SetAccessKeyEnabled c) throws RefusedException {
         AccessKey old = require(tx, c.accessKey());
-        tx.put(
-                AccountRows.ACCESS_KEYS,
-                AccountRows.accessKey(c.accessKey()),
-                new AccessKey(
-                        old.accessKey(),
-                        old.account(),
-                        old.sealedSecret(),
-                        old.description(),
-                        c.enabled(),
-                        old.createdMillis()));
+        tx.put(AccountRows.ACCESS_KEYS, AccountRows.accessKey(c.accessKey()), old.withEnabled(c.enabled()));
         return Reply.DONE;
     }
 

@@ -51,9 +51,8 @@ public final class AccountRules {
     static Reply setEnabled(Transaction tx, SetAccountEnabled c) throws RefusedException {
         StoredAccount stored = require(tx, c.id());
         Account old = stored.account();
-        Account account = new Account(
-                old.id(), old.canonicalId(), old.name(), old.email(), old.root(), c.enabled(), old.createdMillis());
-        tx.put(AccountRows.ACCOUNTS, AccountRows.account(c.id()), new StoredAccount(account, stored.buckets()));
+        Account account = old.withEnabled(c.enabled());
+        tx.put(AccountRows.ACCOUNTS, AccountRows.account(c.id()), stored.withAccount(account));
         return Reply.DONE;
     }
 

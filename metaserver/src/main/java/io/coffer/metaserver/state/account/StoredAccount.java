@@ -15,6 +15,10 @@ public record StoredAccount(Account account, long buckets) {
         }
     }
 
+    StoredAccount withAccount(Account now) {
+        return new StoredAccount(now, buckets);
+    }
+
     public StoredAccount plusBuckets(long count) {
         return new StoredAccount(account, buckets + count);
     }

@@ -145,7 +145,7 @@ public final class NodeRules {
 
     static Reply reportDisk(Transaction tx, Stamp stamp, ReportDisk c) throws RefusedException {
         Disk disk = requireDisk(tx, c.disk());
-        put(tx, new Disk(disk.id(), disk.node(), disk.path(), c.state(), c.totalBytes(), c.freeBytes()));
+        put(tx, disk.withReport(c.state(), c.totalBytes(), c.freeBytes()));
         remember(tx, stamp, disk.id(), c.sequence());
         return Reply.DONE;
     }

@@ -55,16 +55,7 @@ final class TokenRules {
         }
         NodeRules.refuseRemoved(tx, c.node());
         if (token.node() == null) {
-            tx.put(
-                    ClusterRows.TOKENS,
-                    ClusterRows.token(c.id()),
-                    new JoinToken(
-                            token.id(),
-                            token.role(),
-                            token.secretHash(),
-                            token.expiresMillis(),
-                            c.node(),
-                            c.keyHash()));
+            tx.put(ClusterRows.TOKENS, ClusterRows.token(c.id()), token.redeemedBy(c.node(), c.keyHash()));
         } else if (!token.node().equals(c.node()) || !token.keyHash().equals(c.keyHash())) {
             throw new RefusedException(Refusal.INVALID_TOKEN);
         }

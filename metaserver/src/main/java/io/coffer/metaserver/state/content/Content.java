@@ -52,8 +52,9 @@ public sealed interface Content {
     }
 
     /** Whether all of it is in inline rows, or nowhere. */
-    default boolean isInline() {
-        return this instanceof Runs(List<StoredRun> runs)
+    static boolean isInline(Content content) {
+        // Not a default method: with one, initializing Runs would wait for this interface, which waits for Runs.
+        return content instanceof Runs(List<StoredRun> runs)
                 && runs.stream().allMatch(run -> run instanceof StoredRun.InlineRow);
     }
 }

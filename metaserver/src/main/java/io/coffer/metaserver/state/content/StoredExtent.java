@@ -17,6 +17,10 @@ public record StoredExtent(VolumeId volume, long length, long references, long d
         }
     }
 
+    public StoredExtent withReferences(long newReferences, long newDueMillis) {
+        return new StoredExtent(volume, length, newReferences, newDueMillis);
+    }
+
     RowMessages.ExtentRow toRow() {
         return RowMessages.ExtentRow.newBuilder()
                 .setVolume(volume.value())

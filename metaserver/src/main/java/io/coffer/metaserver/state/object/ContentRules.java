@@ -170,10 +170,7 @@ public final class ContentRules {
         if (extent.references() == 0) {
             throw new InvariantViolation("extent " + id + " is being reclaimed and still used");
         }
-        tx.put(
-                ContentRows.EXTENTS,
-                ContentRows.extent(id),
-                new StoredExtent(extent.volume(), extent.length(), extent.references() + 1, 0));
+        tx.put(ContentRows.EXTENTS, ContentRows.extent(id), extent.withReferences(extent.references() + 1, 0));
     }
 
     private static StoredExtent requireExtent(Transaction tx, ExtentId id) {
@@ -194,7 +191,7 @@ public final class ContentRules {
 
     /** Gives up a removed version's content: inline bytes at once, since no reader comes back for them; the rest later. */
     static void retire(Scope scope, String key, StoredVersion version) {
-        if (version.content().isInline()) {
+        if (Content.isInline(version.content())) {
             deleteInline(scope.tx(), version.content());
             return;
         }
@@ -207,7 +204,7 @@ public final class ContentRules {
 
     /** Gives up a part's content; nobody reads parts before they are assembled. */
     public static void retirePart(Scope scope, Content.Runs content) {
-        if (content.isInline()) {
+        if (Content.isInline(content)) {
             deleteInline(scope.tx(), content);
         } else {
             retire(
@@ -246,10 +243,7 @@ public final class ContentRules {
     private void release(Transaction tx, ExtentId id, long nowMillis) {
         StoredExtent extent = requireExtent(tx, id);
         long left = extent.references() - 1;
-        tx.put(
-                ContentRows.EXTENTS,
-                ContentRows.extent(id),
-                new StoredExtent(extent.volume(), extent.length(), left, left == 0 ? nowMillis : 0));
+        tx.put(ContentRows.EXTENTS, ContentRows.extent(id), extent.withReferences(left, left == 0 ? nowMillis : 0));
         if (left == 0) {
             tx.put(
                     ReclaimRows.DUE_EXTENTS,
