@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -40,6 +41,9 @@ final class TidyTest {
     private static final Pattern ROW = Pattern.compile("\\.(?:get|put|delete)\\(\\s*\"([A-Z]\\w+)\"");
 
     private static final Pattern ENUM_CONSTANT = Pattern.compile("(?m)^ {4}([A-Z][A-Z0-9_]*)\\(");
+
+    /** A class in a page of the documentation, alone or with one of its members. */
+    private static final Pattern CLASS_AND_MEMBER = Pattern.compile("`([A-Z]\\w*[a-z]\\w*)(?:\\.(\\w+))?`");
 
     private static final String OPERATIONS = "gateway/src/main/java/io/coffer/gateway/s3/operation/";
 
@@ -151,6 +155,29 @@ final class TidyTest {
                 .replaceAll("[^\\p{L}\\p{N} _-]", "")
                 .strip()
                 .replace(' ', '-');
+    }
+
+    @Test
+    void theClassesAndMembersThatTheGuideToExtendingNamesExist() {
+        Map<String, List<Path>> sources = checkout.files(name -> name.endsWith(".java")).stream()
+                .collect(Collectors.groupingBy(file -> file.getFileName().toString()));
+        List<MatchResult> named = CLASS_AND_MEMBER
+                .matcher(Checkout.read(checkout.root.resolve("docs/extending.md")))
+                .results()
+                .toList();
+        assertThat(named).hasSizeGreaterThan(20);
+        List<String> missing = new ArrayList<>();
+        for (MatchResult name : named) {
+            Pattern word = Pattern.compile("\\b" + (name.group(2) == null ? name.group(1) : name.group(2)) + "\\b");
+            if (sources.getOrDefault(name.group(1) + ".java", List.of()).stream()
+                    .map(Checkout::read)
+                    .noneMatch(word.asPredicate())) {
+                missing.add(name.group());
+            }
+        }
+        assertThat(missing)
+                .as("names in docs/extending.md that the sources don't have")
+                .isEmpty();
     }
 
     @Test
