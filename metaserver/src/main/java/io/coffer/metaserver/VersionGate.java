@@ -1,6 +1,7 @@
 package io.coffer.metaserver;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.InUseFrom;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.VersionObstacles;
 import io.coffer.common.metadata.Command;
@@ -10,7 +11,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
-import io.coffer.metaserver.command.InUseFrom;
+import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.metaserver.consensus.ConsensusGroup;
 import io.coffer.metaserver.query.NodeVersions;
 import java.util.List;
@@ -35,7 +36,7 @@ final class VersionGate {
                 int reached = group.version();
                 // Looking costs as much as encoding the command.
                 if (reached < KnownVersions.OWN.newest()) {
-                    requireReached(reached, InUseFrom.of(command));
+                    requireReached(reached, InUseFrom.of(MetadataCodec.encode(command)));
                 }
             }
         }

@@ -1,6 +1,7 @@
 package io.coffer.common.metadata.object;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.cluster.InUseFrom;
 import io.coffer.proto.metadata.ValueMessages;
 import org.jspecify.annotations.Nullable;
 
@@ -86,9 +87,6 @@ public record StoredChecksum(ChecksumAlgorithm algorithm, Type type, String valu
 
     /** The cluster version from which checksums of an algorithm may be stored. */
     public static int storableSince(ChecksumAlgorithm algorithm) {
-        return switch (algorithm) {
-            case CRC32, CRC32C, CRC64NVME, SHA1, SHA256 -> 1;
-            case SHA512, MD5, XXHASH64, XXHASH3, XXHASH128 -> 2;
-        };
+        return InUseFrom.of(algorithmToMessage(algorithm).getValueDescriptor());
     }
 }

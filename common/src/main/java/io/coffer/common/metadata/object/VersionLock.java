@@ -1,5 +1,6 @@
 package io.coffer.common.metadata.object;
 
+import io.coffer.common.cluster.InUseFrom;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.proto.metadata.ValueMessages;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record VersionLock(@Nullable RetentionMode mode, long untilMillis, boolean hold, boolean released) {
     public static final VersionLock NONE = new VersionLock(null, 0, false);
-
-    /** The version of the cluster from which on released holds are kept; before it, they look like none. */
-    public static final int RELEASED_SINCE = 2;
 
     public VersionLock {
         if ((mode == null) != (untilMillis == 0) || untilMillis < 0) {
@@ -82,5 +80,11 @@ public record VersionLock(@Nullable RetentionMode mode, long untilMillis, boolea
                 m.getUntilMillis(),
                 m.getHold(),
                 m.getReleased());
+    }
+
+    /** The cluster version from which released holds are kept; before it, they look like none. */
+    public static int releasedSince() {
+        return InUseFrom.of(ValueMessages.VersionLock.getDescriptor()
+                .findFieldByNumber(ValueMessages.VersionLock.RELEASED_FIELD_NUMBER));
     }
 }

@@ -28,8 +28,6 @@ public record Upload(
         ObjectAttributes attributes,
         @Nullable ChecksumAlgorithm checksumAlgorithm,
         StoredChecksum.@Nullable Type checksumType) {
-    /** The cluster version from which an upload remembers whether its key had an object when it began. */
-    public static final int REPLACES_OBJECT_SINCE = 2;
 
     public ValueMessages.Upload toMessage() {
         ValueMessages.Upload.Builder m = ValueMessages.Upload.newBuilder()

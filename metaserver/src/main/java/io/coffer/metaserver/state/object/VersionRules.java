@@ -38,7 +38,7 @@ final class VersionRules {
             case VersionChange.Retention retention -> now.withLock(LockRules.after(scope, now.lock(), retention));
             case VersionChange.LegalHold(boolean hold) -> {
                 LockRules.requireLocks(scope);
-                boolean released = !hold && ClusterVersionRules.hasReached(scope.tx(), VersionLock.RELEASED_SINCE);
+                boolean released = !hold && ClusterVersionRules.hasReached(scope.tx(), VersionLock.releasedSince());
                 yield now.withLock(
                         released ? now.lock().withReleasedHold() : now.lock().withHold(hold));
             }

@@ -1,6 +1,7 @@
 package io.coffer.metaserver.state.upload;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.cluster.InUseFrom;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.UploadId;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param initiator who began it
  * @param parts how many it has
  * @param bytes of them
- * @param replacesObject whether its key had an object when it was created; always false before {@link Upload#REPLACES_OBJECT_SINCE}
+ * @param replacesObject whether its key had an object when it was created; always false before {@link #replacesObjectSince}
  */
 public record StoredUpload(
         long sequence,
@@ -79,5 +80,11 @@ public record StoredUpload(
                 row.getParts(),
                 row.getBytes(),
                 row.getReplacesObject());
+    }
+
+    /** The cluster version from which an upload remembers whether its key had an object when it began. */
+    static int replacesObjectSince() {
+        return InUseFrom.of(RowMessages.UploadRow.getDescriptor()
+                .findFieldByNumber(RowMessages.UploadRow.REPLACES_OBJECT_FIELD_NUMBER));
     }
 }

@@ -6,7 +6,6 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.upload.PartReply;
-import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.upload.UploadCommand.AbortUpload;
 import io.coffer.common.metadata.upload.UploadCommand.CreateUpload;
@@ -58,7 +57,7 @@ public final class UploadRules {
                 || tx.get(ContentRows.ASSEMBLIES, ContentRows.assembly(c.upload())) != null) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "the upload exists");
         }
-        boolean replacesObject = ClusterVersionRules.hasReached(tx, Upload.REPLACES_OBJECT_SINCE)
+        boolean replacesObject = ClusterVersionRules.hasReached(tx, StoredUpload.replacesObjectSince())
                 && new KeyVersions(scope, c.key()).current() != null;
         StoredUpload upload = new StoredUpload(
                 stamp.tick(),

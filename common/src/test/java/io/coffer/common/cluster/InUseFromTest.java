@@ -1,27 +1,28 @@
-package io.coffer.metaserver.command;
+package io.coffer.common.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.proto.metadata.CommandMessages;
 import io.coffer.proto.metadata.RowMessages;
 import io.coffer.proto.metadata.ValueMessages;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whatever the log or a row can hold has a version of the cluster from which on it may be used. A command or field that fails here is new: name it in
- * {@link InUseFrom} with the next version, which {@link KnownVersions#OWN} then ends with, and see docs/formats/cluster-version.md.
+ * Whatever the log or a row can hold has a version of the cluster from which on it may be used. A command or field that fails here is new: give it
+ * the option {@code since_version}, as docs/extending.md describes.
  */
 class InUseFromTest {
     /** What servers may ignore that don't know it, as no row depends on it. */
@@ -177,63 +178,66 @@ class InUseFromTest {
             WriteCondition: if_match if_none_match
             """;
 
-    private static Set<String> fields() {
-        Set<String> fields = new TreeSet<>();
-        for (FileDescriptor file :
-                Set.of(CommandMessages.getDescriptor(), ValueMessages.getDescriptor(), RowMessages.getDescriptor())) {
-            file.getMessageTypes().forEach(message -> add(message, fields));
-        }
-        return fields;
+    private static List<FieldDescriptor> fields() {
+        return Stream.of(CommandMessages.getDescriptor(), ValueMessages.getDescriptor(), RowMessages.getDescriptor())
+                .flatMap(file -> file.getMessageTypes().stream())
+                .flatMap(InUseFromTest::fields)
+                .toList();
     }
 
-    private static void add(Descriptor message, Set<String> fields) {
-        message.getFields().forEach(field -> fields.add(message.getName() + "." + field.getName()));
-        message.getNestedTypes().forEach(nested -> add(nested, fields));
+    private static Stream<FieldDescriptor> fields(Descriptor message) {
+        return Stream.concat(
+                message.getFields().stream(), message.getNestedTypes().stream().flatMap(InUseFromTest::fields));
     }
 
     @Test
     void whatVersion1LacksNamesItsVersion() {
-        Set<String> added = fields();
+        Set<String> expected = new TreeSet<>(IGNORED);
         VERSION_1.lines().map(line -> line.split(": ")).forEach(message -> {
             for (String field : message[1].split(" ")) {
-                assertThat(added.remove(message[0] + "." + field)).as(field).isTrue();
+                expected.add(message[0] + "." + field);
             }
         });
-        added.removeIf(field -> IGNORED.contains(field) || hasVersion(field));
-        assertThat(added).as("fields that no version allows").isEmpty();
+        assertThat(fields().stream()
+                        .filter(field -> !hasVersion(field))
+                        .map(field -> field.getContainingType().getName() + "." + field.getName()))
+                .as("fields without the option since_version")
+                .hasSameElementsAs(expected);
     }
 
-    /** By itself, as a command, or with the later message that it is in. */
-    private static boolean hasVersion(String field) {
-        String message = field.substring(0, field.indexOf('.'));
-        Set<String> commands =
-                InUseFrom.COMMANDS.keySet().stream().map(Class::getSimpleName).collect(Collectors.toSet());
-        return commands.contains(message)
-                || message.equals("Command") && commands.contains(camelCase(field.substring("Command.".length())))
-                || InUseFrom.FIELDS.keySet().stream().anyMatch(name -> name.endsWith("." + field));
-    }
-
-    private static String camelCase(String field) {
-        return java.util.Arrays.stream(field.split("_"))
-                .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
-                .collect(Collectors.joining());
+    /** Whether the field has a later version itself, or is in a message that only such fields contain. */
+    private static boolean hasVersion(FieldDescriptor field) {
+        List<FieldDescriptor> holders = fields().stream()
+                .filter(holder -> holder.getType() == FieldDescriptor.Type.MESSAGE
+                        && holder.getMessageType().equals(field.getContainingType()))
+                .toList();
+        return InUseFrom.of(field) > KnownVersions.FIRST
+                || !holders.isEmpty() && holders.stream().allMatch(InUseFromTest::hasVersion);
     }
 
     @Test
     void thisProgramKnowsEveryVersionThatIsNamed() {
-        assertThat(InUseFrom.COMMANDS.values()).allMatch(KnownVersions.OWN::include);
-        assertThat(InUseFrom.FIELDS.values()).allMatch(KnownVersions.OWN::include);
+        assertThat(fields()).allMatch(field -> KnownVersions.OWN.include(InUseFrom.of(field)));
+        assertThat(fields().stream()
+                        .filter(field -> field.getType() == FieldDescriptor.Type.ENUM)
+                        .flatMap(field -> field.getEnumType().getValues().stream()))
+                .allMatch(constant -> KnownVersions.OWN.include(InUseFrom.of(constant)));
     }
 
     @Test
     void aCommandNeedsWhatItselfAndItsFieldsNeed() {
-        assertThat(InUseFrom.of(new ClusterCommand.DeleteToken("t"))).isEqualTo(1);
-        assertThat(InUseFrom.of(new RaiseGroupVersion(1))).isEqualTo(2);
-        Map<String, Integer> fields = Map.of("coffer.metadata.DeleteToken.id", 3);
-        assertThat(InUseFrom.of(MetadataCodec.encode(new ClusterCommand.DeleteToken("t")), fields))
-                .isEqualTo(3);
-        assertThat(InUseFrom.of(MetadataCodec.encode(new ClusterCommand.DeleteToken("")), fields))
-                .as("it isn't used")
+        assertThat(InUseFrom.of(MetadataCodec.encode(new ClusterCommand.DeleteToken("t"))))
+                .isEqualTo(1);
+        assertThat(InUseFrom.of(MetadataCodec.encode(new RaiseGroupVersion(1)))).isEqualTo(2);
+        assertThat(InUseFrom.of(ObjectAttributes.EMPTY
+                        .withLock(VersionLock.NONE.withReleasedHold())
+                        .toMessage()))
+                .isEqualTo(2)
+                .isEqualTo(VersionLock.releasedSince());
+        assertThat(InUseFrom.of(ObjectAttributes.EMPTY
+                        .withLock(VersionLock.NONE.withHold(true))
+                        .toMessage()))
+                .as("the later field isn't set")
                 .isEqualTo(1);
     }
 
@@ -243,7 +247,7 @@ class InUseFromTest {
             ValueMessages.Algorithm named = StoredChecksum.algorithmToMessage(algorithm);
             var put = CommandMessages.PutObject.newBuilder()
                     .setChecksum(ValueMessages.Checksum.newBuilder().setAlgorithm(named));
-            assertThat(InUseFrom.of(put.build(), Map.of()))
+            assertThat(InUseFrom.of(put.build()))
                     .as(algorithm.name())
                     .isEqualTo(named.getNumber() <= ValueMessages.Algorithm.SHA256_VALUE ? 1 : 2);
         }
