@@ -116,7 +116,11 @@ public final class AdminCommand implements Callable<Integer> {
     @Command(name = "status", description = "The state of the cluster.", mixinStandardHelpOptions = true)
     int status() throws AdminFailure {
         try (AdminClient client = client()) {
-            print(client.get("status"), Map.of("troubledDisks", List.of("diskId", "node", "path", "state", "reason")));
+            JsonNode status = client.get("status");
+            boolean noReason = !json && status.path("ready").asBoolean(false);
+            print(
+                    noReason ? without(status, Set.of("notReady")) : status,
+                    Map.of("troubledDisks", List.of("diskId", "node", "path", "state", "reason")));
         }
         return 0;
     }

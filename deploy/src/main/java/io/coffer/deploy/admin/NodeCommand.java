@@ -1,8 +1,10 @@
 package io.coffer.deploy.admin;
 
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code coffer admin node}, {@code metaserver} and {@code disk}: what a cluster is made of. */
 final class NodeCommand {
@@ -49,7 +51,15 @@ final class NodeCommand {
     static final class Metaservers extends Noun {
         @Command(name = "list", description = "List the metadata groups.", mixinStandardHelpOptions = true)
         int list() throws AdminFailure {
-            return list("metaservers", List.of("groupId", "kind", "leader", "members", "behind"));
+            try (AdminClient client = admin.client()) {
+                JsonNode groups = client.list(Map.of(), "metaservers");
+                if (groups.isEmpty() && !admin.printsJson()) {
+                    admin.print("There are no metaservers to list: a store of one process keeps its metadata itself.");
+                } else {
+                    admin.print(groups, List.of("groupId", "kind", "leader", "members", "behind"));
+                }
+            }
+            return 0;
         }
 
         @Command(

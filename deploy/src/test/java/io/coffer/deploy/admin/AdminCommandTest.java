@@ -442,4 +442,24 @@ final class AdminCommandTest {
         assertThat(run("status", "--ca", "/nowhere/ca.pem")).isEqualTo(1);
         assertThat(err.toString()).startsWith("can't read certificates from /nowhere/ca.pem");
     }
+
+    @Test
+    void aReasonForNotBeingReadyIsShownOnlyWhenThereIsOne() {
+        answers.put("GET /v1/status", "{\"ready\":true,\"notReady\":\"\"}");
+        assertThat(run("status")).isZero();
+        assertThat(out.toString()).isEqualTo("ready  true\n");
+
+        answers.put("GET /v1/status", "{\"ready\":false,\"notReady\":\"no leader\"}");
+        assertThat(run("status")).isZero();
+        assertThat(out.toString()).contains("notReady  no leader");
+    }
+
+    @Test
+    void aStoreOfOneProcessSaysWhyItListsNoMetaservers() {
+        answers.put("GET /v1/metaservers", "{\"items\":[],\"next\":null}");
+        assertThat(run("metaserver", "list", "--json")).isZero();
+        assertThat(out.toString()).isEqualTo("[]\n");
+        assertThat(run("metaserver", "list")).isZero();
+        assertThat(out.toString()).contains("a store of one process");
+    }
 }

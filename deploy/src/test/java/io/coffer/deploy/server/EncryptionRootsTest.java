@@ -3,12 +3,16 @@ package io.coffer.deploy.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.kms.RootKey;
 import io.coffer.gateway.kms.RootKeys;
 import io.coffer.gateway.s3.operation.CustomerKeyRule;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
@@ -17,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 class EncryptionRootsTest {
     private static final ServerConfig.Vault NO_VAULT = new ServerConfig.Vault();
@@ -126,5 +131,23 @@ class EncryptionRootsTest {
                 .doesNotContain(key(1))
                 .doesNotContain("s.token");
         assertThat(vault("s.token", "").toString()).doesNotContain("s.token");
+    }
+
+    @Test
+    void aKeyThatEverybodyCanReadIsWarnedOf() throws Exception {
+        String open = file("open.key", key(1));
+        String closed = file("closed.key", key(2));
+        Files.setPosixFilePermissions(Path.of(open), PosixFilePermissions.fromString("rw-r--r--"));
+        Files.setPosixFilePermissions(Path.of(closed), PosixFilePermissions.fromString("rw-------"));
+        Logger logger = (Logger) LoggerFactory.getLogger(EncryptionRoots.class);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.addAppender(lines);
+        try {
+            EncryptionRoots.warnOfReadableFiles(config("", open, List.of(closed), NO_VAULT));
+        } finally {
+            logger.detachAppender(lines);
+        }
+        assertThat(lines.list).singleElement().asString().contains(open, "chmod");
     }
 }
