@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>What this adds to Ratis: the checkpoint, and the log behind it, are kept until the member has them ({@link Retention}), and the member is
  * sent only the files that it lacks ({@link CheckpointOffers}), so that a transfer that broke off goes on where it was. Meanwhile it gets
- * heartbeats only.
+ * heartbeats only. And a member that has lost entries which it had confirmed is sent them again.
  *
  * <p>Ratis has a thread for each appender, which calls everything here but what {@link Retention.Member} asks for.
  */
@@ -33,6 +33,7 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
 
     private final GroupStateMachine machine;
     private final CheckpointOffers offers;
+    private final LostEntries lost = new LostEntries();
 
     /** The checkpoint that the member is being sent. */
     private volatile @Nullable SnapshotInfo sent;
@@ -130,6 +131,26 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
             return null;
         }
         return super.newAppendEntriesRequest(callId, heartbeat || waits);
+    }
+
+    /**
+     * Ratis goes back behind what a member has confirmed only when it has new entries to send. In a group that nobody writes to, a member that came
+     * back with an old log would stay behind for ever, and count as complete. Called by the threads that receive answers.
+     */
+    @Override
+    protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
+        long confirmed = getFollower().getMatchIndex();
+        if (!lost.areShownBy(confirmed, replyNextIndex, System.nanoTime())) {
+            return super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
+        }
+        LOG.warn(
+                "{}: the member lacks entries {} to {}, which it had confirmed: its directory may be an old copy. It is sent them again",
+                this,
+                replyNextIndex,
+                confirmed);
+        // This is Ratis' only way to lower what a member is known to have.
+        getFollower().setSnapshotIndex(0);
+        return replyNextIndex;
     }
 
     @Override
