@@ -85,7 +85,7 @@ public final class CofferCommand {
     }
 
     /** {@code ./coffer admin … --json}, asked of a process that serves the admin interface. */
-    static JsonNode admin(String url, String... arguments) throws IOException, InterruptedException {
+    public static JsonNode admin(String url, String... arguments) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of("admin", "--admin", url, "--json"));
         all.addAll(List.of(arguments));
         String answer = run(all.toArray(String[]::new));

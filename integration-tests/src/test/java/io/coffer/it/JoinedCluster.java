@@ -1,9 +1,11 @@
 package io.coffer.it;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -311,6 +313,17 @@ public final class JoinedCluster implements AutoCloseable {
     /** Which host a process has. */
     public int number(String name) {
         return host(name).number();
+    }
+
+    /** The values of one metric of a process, for all its labels. */
+    public List<Double> metric(String name, String metric) throws IOException {
+        try (InputStream in = admin(name).resolve("/metrics").toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith(metric + "{"))
+                    .map(line -> Double.valueOf(line.substring(line.lastIndexOf(' ') + 1)))
+                    .toList();
+        }
     }
 
     /** {@code kill -9}, at once. */

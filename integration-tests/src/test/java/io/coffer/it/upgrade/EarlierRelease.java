@@ -34,7 +34,7 @@ final class EarlierRelease {
     private EarlierRelease() {}
 
     /** Where its {@code ./coffer} is. Skips the test, and says why, if the clone doesn't have the commit. */
-    static Path program(String commit) throws IOException, InterruptedException {
+    static synchronized Path program(String commit) throws IOException, InterruptedException {
         Path clone = Checkout.directory();
         boolean known = run(clone, List.of("git", "cat-file", "-e", commit + "^{commit}"));
         if (!known) {

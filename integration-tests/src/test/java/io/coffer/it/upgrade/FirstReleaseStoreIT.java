@@ -1,46 +1,143 @@
 package io.coffer.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.it.AdminInterface;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.Store;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
- * A store of one process that the first release has written: this one opens it, the first one opens what this one has left, and so on. Each finds
- * all that the others have written, and writes something itself.
+ * A store of one process that the first release has written is upgraded, taken back, upgraded again, repaired, and finished. Each start finds all
+ * that the earlier ones have written.
  */
 @OwnStore
 class FirstReleaseStoreIT {
     private static final Map<String, String> ENVIRONMENT = Map.of("COFFER_ENCRYPTION_CUSTOMER_KEYS", "always");
 
+    private final Map<OneOfEach, SortedMap<String, String>> written = new LinkedHashMap<>();
+
+    @TempDir
+    private Path directory;
+
+    private interface Work {
+        void run(StoreProcess process, Store store) throws Exception;
+    }
+
     @Test
-    void eachReleaseOpensWhatTheOtherHasWritten(@TempDir Path directory) throws Exception {
+    void eachReleaseOpensWhatTheOtherHasWrittenUntilTheUpgradeIsFinished() throws Exception {
         Path first = EarlierRelease.program(EarlierRelease.FIRST);
         Path current = CofferCommand.program();
+
+        serve(first, this::writeAndStop);
+        assertThat(ReplayedLogs.requireSameRows(directory.resolve("a/meta/raft"), directory))
+                .contains(
+                        "CreateBucket",
+                        "PutObject",
+                        "AppendObject",
+                        "ComposeObject",
+                        "RenameObject",
+                        "CompleteUpload",
+                        "AbortUpload",
+                        "ChangeVersion",
+                        "DeleteObjects");
+        serve(current, this::writeAndStop);
+        // What it writes now is in its log alone.
+        serve(first, (process, store) -> {
+            write(store);
+            process.kill();
+        });
+
+        Files.move(directory.resolve("b/disk"), directory.resolve("lost-b"));
+        serve(current, (process, store) -> {
+            replaceTheLostDisk(process);
+            assertThat(admin(process, "upgrade", "finish").path("finished").asBoolean())
+                    .isTrue();
+            write(store);
+            assertThat(process.stop()).as(process.output()).isZero();
+        });
+
+        Map<Path, Integer> before = contents();
+        assertThatThrownBy(() -> serve(first, this::writeAndStop))
+                .hasMessageContaining("is of format " + KnownVersions.OWN.newest());
+        assertThat(contents()).as("after the refused start").containsExactlyInAnyOrderEntriesOf(before);
+
+        // Of the chunks that the first release wrote, only the copies that the repair has made are left.
+        Files.move(directory.resolve("a/disk"), directory.resolve("lost-a"));
+        serve(current, (process, store) -> assertThat(process.stop()).isZero());
+    }
+
+    /** Starts a release, and reads everything back before the work begins. */
+    private void serve(Path program, Work work) throws Exception {
         List<Path> disks = List.of(directory.resolve("a"), directory.resolve("b"));
-        Map<OneOfEach, SortedMap<String, String>> written = new LinkedHashMap<>();
-        for (Path program : List.of(first, current, first, current)) {
-            try (StoreProcess process = StoreProcess.start(program, disks, ENVIRONMENT);
-                    Store store = new Store(
-                            process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY)) {
-                for (OneOfEach made : new ArrayList<>(written.keySet())) {
-                    assertThat(made.read(List.of(store))).isEqualTo(written.get(made));
+        try (StoreProcess process = StoreProcess.start(program, disks, ENVIRONMENT);
+                Store store =
+                        new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY)) {
+            written.forEach(
+                    (made, expected) -> assertThat(made.read(List.of(store))).isEqualTo(expected));
+            work.run(process, store);
+            assertThat(process.output().lines())
+                    .filteredOn(line -> line.contains(" ERROR "))
+                    .isEmpty();
+        }
+    }
+
+    private void write(Store store) {
+        OneOfEach more = OneOfEach.write(List.of(store), "start-" + written.size());
+        written.put(more, more.read(List.of(store)));
+    }
+
+    private void writeAndStop(StoreProcess process, Store store) {
+        write(store);
+        assertThat(process.stop()).as(process.output()).isZero();
+    }
+
+    private static void replaceTheLostDisk(StoreProcess process) throws Exception {
+        JsonNode troubled = AdminInterface.status(process.admin()).path("troubledDisks");
+        assertThat(troubled).hasSize(1);
+        admin(process, "disk", "replace", troubled.get(0).path("diskId").asString());
+        Awaitility.await("the new disk has everything")
+                .atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(AdminInterface.status(process.admin())
+                                .path("redundancy")
+                                .asString())
+                        .isEqualTo("WHOLE"));
+    }
+
+    private static JsonNode admin(StoreProcess process, String... command) throws Exception {
+        return CofferCommand.admin(process.admin().toString(), command);
+    }
+
+    /** A hash of each file, but for those that RocksDB and Ratis write anew whenever they open a directory, which hold no rows or entries. */
+    private Map<Path, Integer> contents() throws IOException {
+        Map<Path, Integer> contents = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (!file.getFileName()
+                        .toString()
+                        .matches("CURRENT|LOG.*|(MANIFEST|OPTIONS)-\\d+|\\d+\\.log|in_use\\.lock")) {
+                    contents.put(directory.relativize(file), Arrays.hashCode(Files.readAllBytes(file)));
                 }
-                OneOfEach more = OneOfEach.write(List.of(store), "start-" + written.size());
-                written.put(more, more.read(List.of(store)));
-                assertThat(process.stop()).as(process.output()).isZero();
-                assertThat(process.output()).doesNotContain(" ERROR ");
             }
         }
+        return contents;
     }
 }

@@ -71,6 +71,7 @@ final class OneOfEach {
         made.putEncrypted();
         made.upload();
         made.putVersions();
+        made.changeAndTakeBack();
         return made;
     }
 
@@ -226,6 +227,25 @@ final class OneOfEach {
                 put -> put.objectLockMode(ObjectLockMode.COMPLIANCE).objectLockRetainUntilDate(tomorrow));
         put(locked, "deleted", 100, put -> {});
         s3().deleteObject(delete -> delete.bucket(locked).key("deleted"));
+    }
+
+    /** Changes of versions that exist, and things that are made and removed again. */
+    private void changeAndTakeBack() {
+        s3().putObjectTagging(put -> put.bucket(plain).key("large").tagging(tags -> tags.tagSet(tag("kind", "large"))));
+        s3().putObjectAcl(put -> put.bucket(plain).key("copied").acl("public-read"));
+        for (String status : List.of("ON", "OFF")) {
+            s3().putObjectLegalHold(put -> put.bucket(locked).key("versions").legalHold(hold -> hold.status(status)));
+        }
+        Instant later = Instant.now().plus(2, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS);
+        s3().putObjectRetention(put -> put.bucket(locked)
+                .key("versions")
+                .retention(retention -> retention.mode("COMPLIANCE").retainUntilDate(later)));
+        String upload = s3().createMultipartUpload(
+                        create -> create.bucket(plain).key("aborted"))
+                .uploadId();
+        s3().abortMultipartUpload(abort -> abort.bucket(plain).key("aborted").uploadId(upload));
+        s3().createBucket(create -> create.bucket(plain + "-gone"));
+        s3().deleteBucket(delete -> delete.bucket(plain + "-gone"));
     }
 
     /** All that can be told of it, by its name. */

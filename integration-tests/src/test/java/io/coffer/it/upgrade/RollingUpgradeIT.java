@@ -1,7 +1,9 @@
 package io.coffer.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.JoinedCluster;
 import io.coffer.it.LoopbackHosts;
@@ -11,7 +13,6 @@ import io.coffer.it.WriteOnceLoad;
 import io.coffer.it.history.ClusterHistory;
 import io.coffer.it.store.Store;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,16 +23,15 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The walk of docs/operations/upgrade.md under load: this release takes the place of the first one, process by process, then the first one comes back,
- * and then this one again. The metadata groups are led by different metaservers, so that both releases lead as long as there are some of both.
+ * and then this one again, and the upgrade is finished. Stock clients behind a load balancer never have to repeat a request.
  */
 @OwnCluster
-@EnabledIfSystemProperty(named = "coffer.upgrades", matches = "true")
 class RollingUpgradeIT {
     /** With {@code -Dcoffer.processes=true} each is a process of the system, which takes several times as long. */
     private static final boolean SEPARATE = Boolean.getBoolean("coffer.processes");
@@ -39,8 +39,9 @@ class RollingUpgradeIT {
     /** Of metadata: the system's and three for buckets. */
     private static final int GROUPS = 4;
 
+    private static final String DIFFERS = "coffer_metadata_differs";
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final Duration SOON = Duration.ofMinutes(5);
+    private static final Duration SOON = Duration.ofMinutes(2);
 
     private static final Map<String, String> OF_GATEWAYS = Map.of(
             "COFFER_ENCRYPTION_CUSTOMER_KEYS",
@@ -68,43 +69,35 @@ class RollingUpgradeIT {
             }
             awaitWhole(cluster);
             ClusterHistory history = ClusterHistory.start("RollingUpgradeIT", cluster.gateways());
-            try (WriteOnceLoad load = new WriteOnceLoad(
-                    URI.create("http://coffer.test:"
-                            + cluster.gateways().getFirst().getPort()),
-                    "write-once",
-                    new Random(),
-                    _ -> cluster.addressesOfGateways())) {
-                Walk walk = new Walk(cluster, history, load);
-                walk.write("the first release");
-                // New gateways ask old metaservers.
-                walk.replace(current, "gateway-1", "dataserver-1");
-                walk.replace(current, "gateway-2", "dataserver-2", "metaserver-1");
-                walk.write("one new metaserver");
-                walk.replace(current, "metaserver-2", "dataserver-3");
-                walk.replace(current, "metaserver-3");
-                for (int i = 1; i <= 2; i++) {
-                    walk.replace(first, "metaserver-" + i, "dataserver-" + i, "gateway-" + i);
+            try (LoadBalancer balancer = new LoadBalancer(cluster.gateways(), cluster.adminInterfaces())) {
+                Awaitility.await().atMost(SOON).until(balancer::usesAllGateways);
+                try (WriteOnceLoad load = new WriteOnceLoad(balancer.address(), "write-once", new Random())) {
+                    Walk walk = new Walk(cluster, balancer, history, load);
+                    walk.thereAndBackAndThere(first, current);
+                    walk.finish();
+                    load.stop();
+                    load.readBack();
+                    history.say(load.answered() + " requests behind the load balancer, the longest took "
+                            + load.longest().toMillis() + " ms");
+                    walk.requireNoHarm();
                 }
-                walk.write("one new metaserver and old gateways");
-                walk.replace(first, "metaserver-3", "dataserver-3");
-                // Old gateways ask new metaservers.
-                for (int i = 1; i <= 3; i++) {
-                    walk.replace(current, "metaserver-" + i, "dataserver-" + i);
-                }
-                walk.replace(current, "gateway-1");
-                walk.write("one old gateway");
-                walk.replace(current, "gateway-2");
-                load.stop();
-                load.readBack();
-                history.say(load.answered() + " requests of stock clients, " + load.retries()
-                        + " retries, the longest took " + load.longest().toMillis() + " ms");
-                assertThat(load.failures()).isEmpty();
             } finally {
                 history.stop();
             }
             history.judge(PATIENCE, () -> cluster.adminStatus(0));
-            for (Map.Entry<OneOfEach, SortedMap<String, String>> made : written.entrySet()) {
-                assertThat(made.getKey().read(stores)).isEqualTo(made.getValue());
+            written.forEach((made, expected) -> assertThat(made.read(stores)).isEqualTo(expected));
+
+            cluster.stop();
+            // Each member has applied other parts of the logs with the rules of the first release.
+            for (String name : cluster.names("metaserver")) {
+                assertThat(ReplayedLogs.requireSameRows(directory.resolve(name + "/data/meta/raft"), directory))
+                        .contains(
+                                "RegisterDisk",
+                                "MarkBehind",
+                                "MemberCaughtUp",
+                                "PutObject",
+                                "ChangeVersion",
+                                "RaiseClusterVersion");
             }
         } finally {
             stores.forEach(Store::close);
@@ -115,44 +108,115 @@ class RollingUpgradeIT {
         return SEPARATE ? JoinedCluster.Launcher.of(program) : new LoadedRelease(program);
     }
 
+    private static void eventually(ThrowingRunnable assertion) {
+        Awaitility.await()
+                .atMost(SOON)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(250))
+                .ignoreExceptions()
+                .untilAsserted(assertion);
+    }
+
     /** Every group of metadata has three members that follow, and every volume its copies. */
     private static void awaitWhole(JoinedCluster cluster) {
-        Awaitility.await("the cluster is whole")
-                .atMost(SOON)
-                .pollInterval(Duration.ofMillis(500))
-                .ignoreExceptions()
-                .untilAsserted(() -> {
-                    assertThat(cluster.adminStatus(0).path("redundancy").asString())
-                            .isEqualTo("WHOLE");
-                    assertThat(cluster.adminList(0, "metaservers"))
-                            .hasSize(GROUPS)
-                            .allSatisfy(group -> {
-                                assertThat(group.path("members")).hasSize(3);
-                                assertThat(group.path("behind")).isEmpty();
-                            });
-                });
+        eventually(() -> {
+            assertThat(cluster.adminStatus(0).path("redundancy").asString()).isEqualTo("WHOLE");
+            assertThat(cluster.adminList(0, "metaservers")).hasSize(GROUPS).allSatisfy(group -> {
+                assertThat(group.path("members")).hasSize(3);
+                assertThat(group.path("behind")).isEmpty();
+            });
+        });
     }
 
     private final class Walk {
         private final JoinedCluster cluster;
+        private final LoadBalancer balancer;
         private final ClusterHistory history;
         private final WriteOnceLoad load;
 
-        Walk(JoinedCluster cluster, ClusterHistory history, WriteOnceLoad load) {
+        Walk(JoinedCluster cluster, LoadBalancer balancer, ClusterHistory history, WriteOnceLoad load) {
             this.cluster = cluster;
+            this.balancer = balancer;
             this.history = history;
             this.load = load;
         }
 
-        void replace(JoinedCluster.Launcher release, String... names) throws Exception {
-            cluster.replace(release, List.of(names));
-            awaitWhole(cluster);
-            history.say("replaced " + List.of(names));
+        /** One process of each role at a time. The first metaserver leads the system group: it comes last twice, and then first. */
+        void thereAndBackAndThere(JoinedCluster.Launcher first, JoinedCluster.Launcher current) throws Exception {
+            write("the first release");
+            replace(current, "metaserver-3", "dataserver-1", "gateway-1");
+            writeWhileAllLead("one new metaserver, and a gateway of each release");
+            replace(current, "metaserver-2", "dataserver-2", "gateway-2");
+            assertThatThrownBy(() -> cluster.admin(0, "upgrade", "finish"))
+                    .hasMessageContaining("knows version 1 alone");
+            replace(current, "metaserver-1", "dataserver-3");
+            eventually(() -> assertThat(
+                            cluster.admin(0, "status").path("redundancy").asString())
+                    .isEqualTo("WHOLE"));
+
+            replace(first, "metaserver-3", "dataserver-1", "gateway-1");
+            replace(first, "metaserver-2", "dataserver-2", "gateway-2");
+            writeWhileAllLead("one new metaserver, and old gateways");
+            replace(first, "metaserver-1", "dataserver-3");
+
+            replace(current, "metaserver-1", "dataserver-1");
+            replace(current, "metaserver-2", "dataserver-2", "gateway-1");
+            writeWhileAllLead("one old metaserver, and a gateway of each release");
+            replace(current, "metaserver-3", "dataserver-3", "gateway-2");
+        }
+
+        /** A leader that has just taken over refuses to finish until it has heard every node, so the commands may be repeated. */
+        void finish() throws Exception {
+            assertThat(cluster.admin(0, "upgrade", "status").path("version").asInt())
+                    .isEqualTo(KnownVersions.FIRST);
+            eventually(() -> assertThat(cluster.admin(0, "upgrade", "finish")
+                            .path("finished")
+                            .asBoolean())
+                    .isTrue());
+            eventually(() -> assertThat(
+                            cluster.admin(1, "upgrade", "check").path("ready").asBoolean())
+                    .isTrue());
+            for (String name : cluster.names("metaserver")) {
+                eventually(() -> assertThat(cluster.metric(name, "coffer_metadata_version"))
+                        .hasSize(GROUPS)
+                        .containsOnly((double) KnownVersions.OWN.newest()));
+                assertThat(cluster.metric(name, DIFFERS)).hasSize(GROUPS);
+            }
+            history.say("finished");
+        }
+
+        void requireNoHarm() throws IOException {
             assertThat(load.failures()).isEmpty();
+            assertThat(load.retries())
+                    .as("requests that were repeated behind the load balancer")
+                    .isZero();
+            for (String name : cluster.names("metaserver")) {
+                assertThat(cluster.metric(name, DIFFERS))
+                        .as("whether %s differs from a leader", name)
+                        .doesNotContain(1.0);
+            }
+        }
+
+        private void replace(JoinedCluster.Launcher release, String... names) throws Exception {
+            // Before the restart, which clears a metaserver's alarm.
+            requireNoHarm();
+            cluster.replace(release, List.of(names));
+            history.say("replaced " + List.of(names));
+            awaitWhole(cluster);
+            Awaitility.await().atMost(SOON).until(balancer::usesAllGateways);
+            history.say("whole");
+        }
+
+        private void writeWhileAllLead(String what) {
+            for (String name : cluster.names("metaserver")) {
+                eventually(() -> assertThat(cluster.metric(name, "coffer_metadata_leads"))
+                        .contains(1.0));
+            }
+            write(what);
         }
 
         /** One of each kind, with what runs now. */
-        void write(String what) {
+        private void write(String what) {
             OneOfEach made = OneOfEach.write(stores, "stage-" + written.size());
             written.put(made, made.read(stores));
             history.say("written with " + what);

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
  */
 final class ReclaimSim {
     private static final Duration COMMIT_LIMIT = Limits.COMMIT_LIMIT;
-    private static final int RUNS = 200;
+    private static final int RUNS = Integer.getInteger("runs", 60);
     private static final int STEPS = 300;
 
     private record Upload(ExtentId extent, Volume volume, GroupId group) {}

@@ -131,7 +131,12 @@ public final class TestGroup implements AutoCloseable {
 
     /** A bucket group as it is on disk. */
     public static TestGroup existing(Path directory) {
-        TestGroup test = new TestGroup(directory, GROUP, new ArrayList<>());
+        return existing(directory, GROUP);
+    }
+
+    /** Any group as it is on disk; a new one if the directory is empty. */
+    public static TestGroup existing(Path directory, GroupId group) {
+        TestGroup test = new TestGroup(directory, group, new ArrayList<>());
         test.index = test.machine.applied().index() + 1;
         return test;
     }
