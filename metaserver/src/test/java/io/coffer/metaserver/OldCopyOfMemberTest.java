@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.id.GroupId;
-import io.coffer.common.metadata.WriteCondition;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.metaserver.consensus.MemberStatus;
 import java.nio.file.Path;

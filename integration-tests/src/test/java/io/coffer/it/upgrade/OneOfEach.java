@@ -192,7 +192,8 @@ final class OneOfEach {
                             create -> create.bucket(plain).key(key))
                     .uploadId();
             List<CompletedPart> parts = new ArrayList<>();
-            for (int length : new int[] {PART_BYTES, LARGE}) {
+            // Only a completion asks for the least size of a part.
+            for (int length : new int[] {key.equals("unfinished") ? 100 : PART_BYTES, LARGE}) {
                 int number = 3 * parts.size() + 1;
                 UploadPartResponse stored = s3().uploadPart(
                                 part -> part.bucket(plain)

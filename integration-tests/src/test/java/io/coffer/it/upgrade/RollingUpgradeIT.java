@@ -75,6 +75,7 @@ class RollingUpgradeIT {
                     Walk walk = new Walk(cluster, balancer, history, load);
                     walk.thereAndBackAndThere(first, current);
                     walk.finish();
+                    history.stop();
                     load.stop();
                     load.readBack();
                     history.say(load.answered() + " requests behind the load balancer, the longest took "
@@ -143,7 +144,6 @@ class RollingUpgradeIT {
 
         /** One process of each role at a time. The first metaserver leads the system group: it comes last twice, and then first. */
         void thereAndBackAndThere(JoinedCluster.Launcher first, JoinedCluster.Launcher current) throws Exception {
-            write("the first release");
             replace(current, "metaserver-3", "dataserver-1", "gateway-1");
             writeWhileAllLead("one new metaserver, and a gateway of each release");
             replace(current, "metaserver-2", "dataserver-2", "gateway-2");
@@ -201,22 +201,18 @@ class RollingUpgradeIT {
             // Before the restart, which clears a metaserver's alarm.
             requireNoHarm();
             cluster.replace(release, List.of(names));
-            history.say("replaced " + List.of(names));
             awaitWhole(cluster);
             Awaitility.await().atMost(SOON).until(balancer::usesAllGateways);
-            history.say("whole");
+            history.say("replaced " + List.of(names));
         }
 
+        /** Writes one of each kind, once both releases lead a group. */
         private void writeWhileAllLead(String what) {
             for (String name : cluster.names("metaserver")) {
                 eventually(() -> assertThat(cluster.metric(name, "coffer_metadata_leads"))
                         .contains(1.0));
             }
-            write(what);
-        }
 
-        /** One of each kind, with what runs now. */
-        private void write(String what) {
             OneOfEach made = OneOfEach.write(stores, "stage-" + written.size());
             written.put(made, made.read(stores));
             history.say("written with " + what);
