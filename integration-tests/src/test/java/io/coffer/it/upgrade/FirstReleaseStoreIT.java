@@ -38,6 +38,9 @@ class FirstReleaseStoreIT {
     @TempDir
     private Path directory;
 
+    @TempDir
+    private Path scratch;
+
     private interface Work {
         void run(StoreProcess process, Store store) throws Exception;
     }
@@ -48,7 +51,7 @@ class FirstReleaseStoreIT {
         Path current = CofferCommand.program();
 
         serve(first, this::writeAndStop);
-        assertThat(ReplayedLogs.requireSameRows(directory.resolve("a/meta/raft"), directory))
+        assertThat(ReplayedLogs.requireSameRows(directory.resolve("a/meta/raft"), scratch))
                 .contains(
                         "CreateBucket",
                         "PutObject",
@@ -126,15 +129,17 @@ class FirstReleaseStoreIT {
         return CofferCommand.admin(process.admin().toString(), command);
     }
 
-    /** A hash of each file, but for those that RocksDB and Ratis write anew whenever they open a directory, which hold no rows or entries. */
+    /** A hash of each file. The first release opens a group's database to read its version, and RocksDB may compact it then: there the rows count. */
     private Map<Path, Integer> contents() throws IOException {
         Map<Path, Integer> contents = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (!file.getFileName()
-                        .toString()
-                        .matches("CURRENT|LOG.*|(MANIFEST|OPTIONS)-\\d+|\\d+\\.log|in_use\\.lock")) {
-                    contents.put(directory.relativize(file), Arrays.hashCode(Files.readAllBytes(file)));
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path path : all.toList()) {
+                if (path.endsWith("a/meta/raft")) {
+                    contents.put(path, ReplayedLogs.storedRows(path, scratch).hashCode());
+                } else if (Files.isRegularFile(path)
+                        && !path.getParent().endsWith("store")
+                        && !path.endsWith("in_use.lock")) {
+                    contents.put(path, Arrays.hashCode(Files.readAllBytes(path)));
                 }
             }
         }

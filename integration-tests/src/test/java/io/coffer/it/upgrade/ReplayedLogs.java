@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
@@ -43,11 +44,7 @@ final class ReplayedLogs {
         assertThat(groups).hasSizeGreaterThan(1);
         for (int number = 0; number < groups.size(); number++) {
             GroupId id = new GroupId(number);
-            Path copy = Files.createTempDirectory(scratch, "stored");
-            for (Path file : list(groups.get(number).resolve("store"))) {
-                Files.copy(file, copy.resolve(file.getFileName()));
-            }
-            try (TestGroup stored = TestGroup.existing(copy, id);
+            try (TestGroup stored = openCopy(groups.get(number), id, scratch);
                     TestGroup replayed = TestGroup.existing(Files.createTempDirectory(scratch, "replayed"), id)) {
                 NavigableMap<Long, LogEntryProto> log =
                         entries(groups.get(number).resolve("current"));
@@ -73,6 +70,26 @@ final class ReplayedLogs {
             }
         }
         return commands;
+    }
+
+    /** The rows of all groups of a stopped metaserver. */
+    static List<String> storedRows(Path raft, Path scratch) throws IOException {
+        List<String> rows = new ArrayList<>();
+        List<Path> groups = list(raft);
+        for (int number = 0; number < groups.size(); number++) {
+            try (TestGroup stored = openCopy(groups.get(number), new GroupId(number), scratch)) {
+                rows.addAll(stored.rows());
+            }
+        }
+        return rows;
+    }
+
+    private static TestGroup openCopy(Path group, GroupId id, Path scratch) throws IOException {
+        Path copy = Files.createTempDirectory(scratch, "stored");
+        for (Path file : list(group.resolve("store"))) {
+            Files.copy(file, copy.resolve(file.getFileName()));
+        }
+        return TestGroup.existing(copy, id);
     }
 
     private static Stream<String> onlyIn(String name, List<String> rows, List<String> others) {
