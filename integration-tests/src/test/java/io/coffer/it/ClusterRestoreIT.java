@@ -76,9 +76,12 @@ class ClusterRestoreIT {
             for (Thread client : clients) {
                 client.join();
             }
+            Awaitility.await("the gateway ends")
+                    .atMost(PATIENCE)
+                    .until(() -> cluster.status().getLast().pid() == 0);
             CofferCommand.run("cluster", "start", "--dir", directory);
 
-            // The gateway and the dataservers have run all the time.
+            // The dataservers have run all the time.
             List<String> restored = readAll(s3);
             assertThat(restored).containsAll(before);
             assertThat(report).contains("Nothing of the backup is lost");

@@ -204,6 +204,10 @@ final class LocalCluster implements AutoCloseable {
         for (ClusterNode node : metaservers.subList(1, metaservers.size())) {
             files.forgetIdentity(node);
         }
+        // The restore has told them to end.
+        for (ClusterNode node : layout.of(Node.Role.GATEWAY)) {
+            process(node).terminate(STOP_TIMEOUT);
+        }
         return start(layout, "", environment);
     }
 

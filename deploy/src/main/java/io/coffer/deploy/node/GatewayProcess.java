@@ -24,6 +24,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** {@code coffer gateway}: S3 in front of a cluster. */
 final class GatewayProcess implements RoleProcess {
@@ -53,8 +54,11 @@ final class GatewayProcess implements RoleProcess {
             node.follow(metadata.watch()::current);
             ClusterVersion.requireKnown(metadata);
             ClusterClock clock = node.clock();
-            opened.add(HeartbeatSender.start(
-                            metadata, node.identity().node(), List::of, clock, surroundings.dismissal()::tell))
+            Consumer<String> end = why -> {
+                metadata.dismiss(why);
+                surroundings.dismissal().tell(why);
+            };
+            opened.add(HeartbeatSender.start(metadata, node.identity().node(), List::of, clock, end))
                     .awaitAnswer();
             RemoteChunkStores stores = opened.add(new RemoteChunkStores(
                     metadata.watch()::current,
@@ -105,11 +109,10 @@ final class GatewayProcess implements RoleProcess {
             this.s3 = opened.add(endpoints.listen(config.s3(), gateway, loops));
             metrics.observe("s3", s3);
             metrics.observe("admin", admin);
-            Node self = node.node(reachedAt.toString(), "");
-            opened.add(Presence.register(
-                    self,
-                    metadata.watch()::current,
-                    () -> Registration.of(metadata, clock, random).register(self)));
+            metadata.watch()
+                    .listen(new RestoreWatch(
+                            node.identity().node(), metadata.watch().current(), end));
+            Registration.of(metadata, clock, random).register(node.node(reachedAt.toString(), ""));
             Waiting.until(
                     "there are no volumes to write to: too few dataservers are there",
                     () -> notReady(metadata.watch().current()).isEmpty() ? Optional.of(true) : Optional.empty());

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Registers a running process again when the cluster map doesn't have it as it is, which happens when the metadata were restored from a backup. */
+/** Registers a running dataserver again when the cluster map doesn't have it as it is, which happens when the metadata were restored from a backup. */
 final class Presence implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Presence.class);
     private static final Duration LOOKS = Duration.ofSeconds(1);

@@ -81,7 +81,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 MetaserverConfig metaserver = load(MetaserverConfig.class, config, "a cluster's metaservers");
                 new ClusterRestore(metaserver, source, atMost).run();
                 source.tell("Start " + metaserver.node().name()
-                        + ". Other metaservers join it with empty directories and new tokens.");
+                        + " and the gateways. Other metaservers join it with empty directories and new tokens.");
             }
             return 0;
         } catch (StartException e) {

@@ -122,6 +122,28 @@ final class ClusterBackupTest {
     }
 
     @Test
+    void aGatewayThatTheRestoreDidNotHearServesNoMoreAndADataserverRegistersAgain() throws Exception {
+        assertThat(admin("backup", "create", place, "--unencrypted")).startsWith("0 ");
+        cluster.stop();
+        assertThat(restore("restored")).startsWith("0 ");
+
+        CountDownLatch ended = new CountDownLatch(1);
+        cluster.onDismissal(ended::countDown);
+        RoleProcess former = cluster.startMetaserver();
+        cluster.startDataserver("later", cluster.token("dataserver"));
+        cluster.startGateway("");
+        former.close();
+        Files.move(temp.resolve("meta"), temp.resolve("lost"));
+        Files.move(temp.resolve("restored"), temp.resolve("meta"));
+        cluster.startMetaserver();
+
+        SOON.until(() -> ended.getCount() == 0);
+        assertThat(cluster.request("PUT", "/kept/empty", new byte[0]).statusCode())
+                .isEqualTo(503);
+        SOON.until(() -> admin("disk", "list").contains("later"));
+    }
+
+    @Test
     void aScheduleOutlivesRestartsExpiresOldBackupsAndTellsWhenItFails() throws Exception {
         assertThat(admin("backup", "schedule", place, "--unencrypted", "--every", "1m", "--last", "1"))
                 .startsWith("0 ");

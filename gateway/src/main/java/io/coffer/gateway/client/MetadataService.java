@@ -269,6 +269,10 @@ public final class MetadataService {
             try {
                 return await(call.get(), left);
             } catch (RefusedException e) {
+                if (e.refusal() == Refusal.NODE_REMOVED) {
+                    // This gateway is about to end, and the client should try another one.
+                    throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+                }
                 if (inDoubt && e.refusal() == Refusal.NO_SPACE) {
                     // This repeat never came to the rules: what became of the first attempt isn't known.
                     throw Refusals.toS3(e);

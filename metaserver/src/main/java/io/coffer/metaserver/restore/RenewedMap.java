@@ -26,8 +26,8 @@ final class RenewedMap {
     }
 
     /**
-     * Leaves one metaserver, with all groups. The former ones count as removed, so that every node refuses one that comes back. Gateways keep nothing, and those
-     * that are still there register again.
+     * Leaves one metaserver, with all groups. The former ones count as removed, so that every node refuses one that comes back. Gateways register
+     * again when they start.
      */
     void replaceMetaservers(Node founder) {
         for (Node node : before.nodes().values()) {

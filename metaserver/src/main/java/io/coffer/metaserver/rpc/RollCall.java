@@ -4,6 +4,8 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.ClusterMapReply;
 import io.coffer.common.metadata.cluster.Heartbeat;
@@ -26,10 +28,17 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Stands in for the metaservers while their metadata are restored, to learn which dataservers there are. It hears their heartbeats, and tells one that starts
  * just enough to open its disks. To everything else it answers that no group is here, so nothing is served and no node acts on the old map. Thread-safe.
+ *
+ * <p>It ends the gateways that still run. They remember keys, policies and volumes from after the backup, and would store objects with them that the restored
+ * metadata can't read.
  */
 public final class RollCall extends MetadataGrpc.MetadataImplBase {
     private static final Answer NOT_HERE =
             RpcCodec.answer(MetadataUnavailableException.notHere("the metadata are being restored"));
+
+    /** A heartbeat that is refused like this ends its process, in every release. */
+    private static final Answer END = RpcCodec.answer(new RefusedException(
+            Refusal.NODE_REMOVED, "the metadata are being restored, and gateways have to be started again afterwards"));
 
     private final Answer cluster;
     private final Answer disks;
@@ -56,7 +65,7 @@ public final class RollCall extends MetadataGrpc.MetadataImplBase {
                     .filter(self -> self.id().equals(heartbeat.node()))
                     .ifPresent(self -> heard.put(self.id(), self));
         }
-        out.onNext(NOT_HERE);
+        out.onNext(CallerIdentity.current().role() == Node.Role.GATEWAY ? END : NOT_HERE);
         out.onCompleted();
     }
 

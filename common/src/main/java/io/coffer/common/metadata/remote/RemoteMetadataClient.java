@@ -33,6 +33,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The metadata groups over the network. Within a call's deadline it follows leaders: a call that a server can't answer, or doesn't
@@ -51,6 +52,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
     private final AtomicInteger calls = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
     private final ClusterMapWatch watch;
+    private volatile @Nullable String dismissed;
 
     /**
      * What one process may ask.
@@ -139,6 +141,10 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
 
     private <R extends Reply> CompletableFuture<R> call(
             GroupId group, MessageLite message, RemoteCall.Send send, String what) {
+        String why = dismissed;
+        if (why != null) {
+            return CompletableFuture.failedFuture(new RefusedException(Refusal.NODE_REMOVED, why));
+        }
         int size = message.getSerializedSize();
         if (size > MetadataGrpcLimits.REQUEST_BYTES) {
             return CompletableFuture.failedFuture(
@@ -158,6 +164,12 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
         }
         new RemoteCall<>(endpoints, timer, ticker, group, what, send, result, settings.deadline()).start();
         return result;
+    }
+
+    /** Closes it for a process that must not reach the metadata any more. Later calls are refused, so that nobody repeats them. */
+    public void dismiss(String why) {
+        dismissed = why;
+        close();
     }
 
     /** Calls in flight fail. */
