@@ -36,7 +36,7 @@ public final class ClusterHistory {
     private final List<URI> gateways;
     private final SpreadLoad load;
 
-    private ClusterHistory(String test, List<URI> gateways) {
+    private ClusterHistory(String test, List<URI> gateways, int clients) {
         this.test = test;
         this.bucket = test.toLowerCase(Locale.ROOT);
         this.seed = Long.getLong("seed", System.nanoTime());
@@ -47,7 +47,7 @@ public final class ClusterHistory {
             client.s3().createBucket(request -> request.bucket(bucket));
         }
         this.load = new SpreadLoad(
-                CLIENTS,
+                clients,
                 random,
                 gateways,
                 (number, at) -> new RecordingClient(number, at, bucket, history),
@@ -60,7 +60,12 @@ public final class ClusterHistory {
      * @param test whose it is; also names the bucket, so that tests can share a cluster
      */
     public static ClusterHistory start(String test, List<URI> gateways) {
-        return new ClusterHistory(test, gateways);
+        return new ClusterHistory(test, gateways, CLIENTS);
+    }
+
+    /** The same with half as many clients, for a test that has another load beside them. */
+    public static ClusterHistory startLight(String test, List<URI> gateways) {
+        return new ClusterHistory(test, gateways, CLIENTS / 2);
     }
 
     /** Says what happens next, and how it went since the last time. */

@@ -68,7 +68,7 @@ class RollingUpgradeIT {
                 }
             }
             awaitWhole(cluster);
-            ClusterHistory history = ClusterHistory.start("RollingUpgradeIT", cluster.gateways());
+            ClusterHistory history = ClusterHistory.startLight("RollingUpgradeIT", cluster.gateways());
             try (LoadBalancer balancer = new LoadBalancer(cluster.gateways(), cluster.adminInterfaces())) {
                 Awaitility.await().atMost(SOON).until(balancer::usesAllGateways);
                 try (WriteOnceLoad load = new WriteOnceLoad(balancer.address(), "write-once", new Random())) {
