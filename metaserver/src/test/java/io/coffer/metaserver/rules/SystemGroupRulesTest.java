@@ -74,7 +74,7 @@ class SystemGroupRulesTest {
         return TestGroup.refusal(() -> group.tell(command));
     }
 
-    private @Nullable Refusal refusal(SystemGroupQuery<?> query) {
+    private @Nullable Refusal queryRefusal(SystemGroupQuery<?> query) {
         return TestGroup.refusal(() -> group.ask(query));
     }
 
@@ -111,8 +111,8 @@ class SystemGroupRulesTest {
         group.tell(key("K1", ANN));
         group.tell(key("K2", BOB));
         group.tell(new AccountCommand.DeleteAccount(ANN));
-        assertThat(refusal(new AccountQuery.GetAccount(ANN))).isEqualTo(Refusal.NO_SUCH_ACCOUNT);
-        assertThat(refusal(new AccountQuery.GetAccessKey("K1"))).isEqualTo(Refusal.NO_SUCH_ACCESS_KEY);
+        assertThat(queryRefusal(new AccountQuery.GetAccount(ANN))).isEqualTo(Refusal.NO_SUCH_ACCOUNT);
+        assertThat(queryRefusal(new AccountQuery.GetAccessKey("K1"))).isEqualTo(Refusal.NO_SUCH_ACCESS_KEY);
         assertThat(group.ask(new AccountQuery.ListAccessKeys(null)).keys())
                 .extracting(AccessKey::accessKey)
                 .containsExactly("K2");
@@ -141,7 +141,7 @@ class SystemGroupRulesTest {
         assertThat(group.ask(new AccountQuery.GetAccessKey("K")).key().enabled())
                 .isFalse();
         group.tell(new AccountCommand.DeleteAccessKey("K"));
-        assertThat(refusal(new AccountQuery.GetAccessKey("K"))).isEqualTo(Refusal.NO_SUCH_ACCESS_KEY);
+        assertThat(queryRefusal(new AccountQuery.GetAccessKey("K"))).isEqualTo(Refusal.NO_SUCH_ACCESS_KEY);
         assertThat(group.ask(new AccountQuery.ListAccessKeys(ANN)).keys()).isEmpty();
     }
 
@@ -243,7 +243,7 @@ class SystemGroupRulesTest {
         group.tell(new BucketCommand.BeginBucketDeletion(bucket.id()));
         group.tell(new BucketCommand.FinishBucketDeletion(bucket.id()));
         group.tell(new BucketCommand.FinishBucketDeletion(bucket.id()));
-        assertThat(refusal(new BucketQuery.GetBucket("photos"))).isEqualTo(Refusal.NO_SUCH_BUCKET);
+        assertThat(queryRefusal(new BucketQuery.GetBucket("photos"))).isEqualTo(Refusal.NO_SUCH_BUCKET);
         assertThat(refusal(new BucketCommand.BeginBucketDeletion(bucket.id()))).isEqualTo(Refusal.NO_SUCH_BUCKET);
         assertThat(refusal(new BucketCommand.CancelBucketDeletion(bucket.id()))).isEqualTo(Refusal.NO_SUCH_BUCKET);
         Bucket again = group.tell(bucket("photos", BOB)).bucket();
