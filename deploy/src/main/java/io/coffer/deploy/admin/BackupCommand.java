@@ -90,7 +90,7 @@ final class BackupCommand extends Noun {
     @Command(
             name = "schedule",
             description =
-                    "Make a backup now, then have the store make them by itself and delete old ones. Without a place, show the schedule.",
+                    "Make a backup now, then have the store make them by itself and delete old ones. It needs --every, and --last or --days. Without a place, show the schedule.",
             mixinStandardHelpOptions = true)
     int schedule(
             @Parameters(paramLabel = "PLACE", arity = "0..1", defaultValue = "", description = PLACE) String location,

@@ -34,7 +34,7 @@ public final class BackupOptions {
 
     @Option(
             names = "--unencrypted",
-            description = "Without one: who can read the backups has all access keys and small objects.")
+            description = "The backups are not encrypted: whoever can read them has all access keys and small objects.")
     private boolean unencrypted;
 
     @Option(

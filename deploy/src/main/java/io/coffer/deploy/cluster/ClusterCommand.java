@@ -60,9 +60,24 @@ public final class ClusterCommand implements Callable<Integer> {
             description = "Start it, founding it if there is none; returns when every process is ready.",
             mixinStandardHelpOptions = true)
     int start(
-            @Option(names = "--metaservers", paramLabel = "N", defaultValue = "3") int metaservers,
-            @Option(names = "--dataservers", paramLabel = "N", defaultValue = "4") int dataservers,
-            @Option(names = "--gateways", paramLabel = "N", defaultValue = "1") int gateways,
+            @Option(
+                            names = "--metaservers",
+                            paramLabel = "N",
+                            defaultValue = "3",
+                            description = "Of a new cluster. Default: 3")
+                    int metaservers,
+            @Option(
+                            names = "--dataservers",
+                            paramLabel = "N",
+                            defaultValue = "4",
+                            description = "Of a new cluster. Default: 4")
+                    int dataservers,
+            @Option(
+                            names = "--gateways",
+                            paramLabel = "N",
+                            defaultValue = "1",
+                            description = "Of a new cluster. Default: 1")
+                    int gateways,
             @Option(
                             names = "--s3-port",
                             paramLabel = "PORT",
