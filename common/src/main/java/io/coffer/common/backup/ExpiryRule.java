@@ -20,7 +20,8 @@ public record ExpiryRule(int last, int days) {
     }
 
     /**
-     * Which ones go. A damaged one doesn't take the place of a good one.
+     * Which ones go. A damaged one doesn't take the place of a good one. Nor does one that is dated in the future, which a wrong clock
+     * may have made long before the others.
      *
      * @param newestFirst all there are
      * @param good ids of those that can be restored
@@ -32,7 +33,7 @@ public record ExpiryRule(int last, int days) {
         for (BackupSummary backup : newestFirst) {
             if (kept >= Math.max(1, last) && !backup.time().isAfter(oldest)) {
                 expired.add(backup.id());
-            } else if (good.contains(backup.id())) {
+            } else if (good.contains(backup.id()) && !backup.time().isAfter(now)) {
                 kept++;
             }
         }

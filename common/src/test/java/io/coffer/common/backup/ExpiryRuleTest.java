@@ -51,6 +51,12 @@ final class ExpiryRuleTest {
     }
 
     @Test
+    void oneThatIsDatedInTheFutureDoesNotDisplaceTheOneJustMade() {
+        assertThat(new ExpiryRule(1, 0).expired(aged(-9, 0, 1), Set.of("-9", "0", "1"), NOW))
+                .containsExactly("1");
+    }
+
+    @Test
     void aRuleThatKeepsNothingIsNone() {
         assertThatThrownBy(() -> new ExpiryRule(0, 0)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new ExpiryRule(-1, 2)).isInstanceOf(IllegalArgumentException.class);

@@ -29,6 +29,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,9 @@ import java.util.function.Consumer;
 
 /** The backup that a restore begins with, and the steps that a store of one process and a cluster have in common. Used by one thread. */
 public final class RestoreSource implements Closeable {
+    /** How far the clock that dated a backup may be ahead of this host's. */
+    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
+
     private final BackupTarget target;
     private final BackupReader backup;
     private final Consumer<String> out;
@@ -50,7 +54,8 @@ public final class RestoreSource implements Closeable {
             throws IOException {
         BackupRepository repository = BackupRepository.openToRead(target, key);
         this.target = target;
-        this.backup = repository.read(wanted.isPresent() ? wanted.get() : newest(repository.list()));
+        this.backup =
+                repository.read(wanted.isPresent() ? wanted.get() : newest(repository.list(), WallClock.SYSTEM.now()));
         this.out = out;
         ClusterPoint point = backup.summary().point();
         if (!KnownVersions.OWN.include(point.clusterVersion())) {
@@ -81,7 +86,8 @@ public final class RestoreSource implements Closeable {
         }
     }
 
-    private static String newest(BackupListing listing) throws BackupException {
+    /** Chooses the backup if the operator names none, and refuses where the choice is in doubt. */
+    static String newest(BackupListing listing, Instant now) throws BackupException {
         if (listing.backups().isEmpty()) {
             throw new BackupException(
                     listing.unreadable().isEmpty()
@@ -93,6 +99,11 @@ public final class RestoreSource implements Closeable {
             throw new BackupException("the newest backup can't be used ("
                     + listing.unreadable().lastEntry().getValue() + "): name another one with --backup, such as "
                     + newest);
+        }
+        if (listing.backups().size() > 1 && listing.backups().getFirst().time().isAfter(now.plus(CLOCK_TOLERANCE))) {
+            throw new BackupException(
+                    "backup " + newest
+                            + " is dated in the future, so it may not be the newest: check this host's clock, or name a backup with --backup");
         }
         return newest;
     }
