@@ -107,8 +107,13 @@ final class VolumeRelocation {
         if (count(holder) == 0) {
             return new Member(place.node(), place.disk(), Member.BEHIND_FROM_THE_START, previous, false);
         }
-        boolean complete = count(holder) == extents && previous == null;
+        boolean complete = count(holder) == extents && previous == null && !mayBeHalfFilled(slot);
         return new Member(place.node(), place.disk(), complete ? 0 : BEHIND_AT_ANY_AGE, previous, false);
+    }
+
+    /** Whether the slot was added since the backup, and a member that is away may have extents that were not yet copied to it. */
+    private boolean mayBeHalfFilled(int slot) {
+        return before(slot).isEmpty() && volume.members().stream().anyMatch(member -> !listed.contains(member.place()));
     }
 
     /** Another disk that may have what the slot's disk lacks: one with chunks of the slot, or one that had the slot and is away. */

@@ -91,6 +91,15 @@ final class VolumeRelocationTest {
 
     @Test
     void copiesThatWereAddedSinceTheBackupAreMembers() {
-        assertThat(relocate(on(A), Map.of(new Holder(1, B), 10L), B)).isEqualTo(on(A, B));
+        assertThat(relocate(on(A), Map.of(new Holder(0, A), 10L, new Holder(1, B), 10L), A, B))
+                .isEqualTo(on(A, B));
+    }
+
+    @Test
+    void anAddedCopyMayBeHalfFilledWhileTheDiskThatFilledItIsAway() {
+        List<Member> members = relocate(on(A), Map.of(new Holder(1, B), 10L), B).members();
+        assertThat(members).extracting(Member::place).containsExactly(A, B);
+        assertThat(members).extracting(Member::isCurrent).containsExactly(true, false);
+        assertThat(members.getLast().isBehindFromTheStart()).isFalse();
     }
 }
