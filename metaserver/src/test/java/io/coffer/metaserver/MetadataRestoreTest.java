@@ -8,9 +8,16 @@ import static io.coffer.metaserver.Servers.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.MetadataClient;
@@ -38,18 +45,24 @@ import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.Sealer;
+import io.coffer.metaserver.background.MemoryCluster;
 import io.coffer.metaserver.consensus.LogPosition;
 import io.coffer.metaserver.image.MetadataImages;
+import io.coffer.metaserver.restore.DiskSurvey;
 import io.coffer.metaserver.restore.RestoredMetadata;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -113,8 +126,13 @@ final class MetadataRestoreTest {
     }
 
     private void restore(MetadataRestore restore) throws IOException {
+        restore(restore, survey -> {});
+    }
+
+    private void restore(MetadataRestore restore, ThrowingConsumer<DiskSurvey> disks) throws IOException {
         Map<GroupId, LogPosition> positions;
         try (RestoredMetadata states = restore.open(Set.of(GroupId.SYSTEM, GROUP))) {
+            disks.accept(states.survey());
             positions = states.renew(
                     IDENTITY.cluster(),
                     new BackupNotes(UUID.randomUUID(), NOW),
@@ -211,6 +229,37 @@ final class MetadataRestoreTest {
             put(client, made, "two");
             assertThat(read(client, made, "two")).isEqualTo("two");
             assertThat(made.id()).isNotEqualTo(gone);
+        }
+    }
+
+    @Test
+    void chunksFromAfterTheBackupAreHeldAlsoIfTheRestoringHostsClockIsBehind() throws Exception {
+        MetadataRestore restore = MetadataRestore.begin(RealFileSystem.at(temp).subdirectory("new"));
+        try (MetaServer server = open(temp.resolve("old"))) {
+            found(server.client());
+            try (MetadataImages images = server.takeImages()) {
+                copy(images, restore.files());
+            }
+        }
+        long born = NOW + Duration.ofHours(8).toMillis();
+        Node node = new Node(IDENTITY.node(), "site/rack/node", "");
+        DiskId disk = new DiskId(new UUID(1, 1));
+        Volume volume = new Volume(
+                new VolumeId(1),
+                1,
+                "replica-1",
+                new ProtectionScheme.Replicated(1),
+                Volume.State.OPEN,
+                List.of(new Member(node.id(), disk)));
+        try (MemoryCluster disks = new MemoryCluster(() -> born, 1)) {
+            disks.addDisk(node.id(), disk);
+            disks.write(volume, ExtentId.create(born, new Random(1)));
+            restore(restore, survey -> survey.add(node, disks.of(node.id()).orElseThrow(), trouble -> {}));
+        }
+        try (MetaServer server = open(temp.resolve("new"))) {
+            DocumentReply held =
+                    get(server.client().query(GroupId.SYSTEM, new ClusterQuery.GetDocument(HeldOrphans.NAME)));
+            assertThat(HeldOrphans.decode(held.value()).restoredMillis()).isGreaterThan(born);
         }
     }
 

@@ -40,8 +40,13 @@ final class RenewedCluster {
         this.nowMillis = nowMillis;
     }
 
-    /** Returns the partitions that each bucket group should have, by their ids. */
-    Map<GroupId, Map<Long, StoredPartition>> renew(BackupNotes notes, Sealer sealer) throws BackupException {
+    /**
+     * Returns the partitions that each bucket group should have, by their ids.
+     *
+     * @param unknown the chunks from after the backup, which are held even if this host's clock is behind the one that dated them
+     */
+    Map<GroupId, Map<Long, StoredPartition>> renew(BackupNotes notes, Sealer sealer, DiskSurvey.Unknown unknown)
+            throws BackupException {
         Allocators ids = tx.get(ClusterRows.ALLOCATORS, ClusterRows.ALLOCATORS_ROW);
         Allocators given = ids == null ? Allocators.NONE : ids;
         tx.put(
@@ -62,7 +67,8 @@ final class RenewedCluster {
                         new DocumentReply(document.name(), after(document.revision()), document.value())));
         // Chunks from after the backup stay until an operator decides; what he said before the restore was about
         // others.
-        put(HeldOrphans.NAME, HeldOrphans.NONE.restoredAt(nowMillis).encode());
+        long heldBefore = Math.max(nowMillis, unknown.newestMillis() + 1);
+        put(HeldOrphans.NAME, HeldOrphans.NONE.restoredAt(heldBefore).encode());
         put(BackupNotes.NAME, notes.encode());
         DocumentReply agenda = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(BackupAgenda.NAME));
         if (agenda != null) {

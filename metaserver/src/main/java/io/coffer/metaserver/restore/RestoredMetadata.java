@@ -169,7 +169,7 @@ public final class RestoredMetadata implements AutoCloseable {
             founder.ifPresent(map::replaceMetaservers);
             map.adopt(survey);
             Map<GroupId, Map<Long, StoredPartition>> partitions =
-                    new RenewedCluster(system, nowMillis).renew(notes, sealer);
+                    new RenewedCluster(system, nowMillis).renew(notes, sealer, survey.unknown());
             Map<GroupId, LogPosition> positions = new TreeMap<>();
             for (GroupId group : bucketGroups()) {
                 GroupStore store = store(group);

@@ -50,7 +50,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** What background work sees of a cluster: the metadata in memory, and disks that only remember which chunks they have. */
-final class MemoryCluster implements ChunkStores, AutoCloseable {
+public final class MemoryCluster implements ChunkStores, AutoCloseable {
     final MemoryMetadata metadata;
     final Groups groups;
     final Map<DiskId, Map<ExtentId, ChunkDescriptor>> chunks = new HashMap<>();
@@ -73,7 +73,7 @@ final class MemoryCluster implements ChunkStores, AutoCloseable {
     private final WallClock clock;
     private final Random random = new Random(1);
 
-    MemoryCluster(WallClock clock, int bucketGroups) {
+    public MemoryCluster(WallClock clock, int bucketGroups) {
         this.clock = clock;
         metadata = new MemoryMetadata(clock);
         groups = new LedGroups(
@@ -132,13 +132,13 @@ final class MemoryCluster implements ChunkStores, AutoCloseable {
         metadata.given().document(HeldOrphans.NAME, held.encode());
     }
 
-    void addDisk(NodeId node, DiskId disk) {
+    public void addDisk(NodeId node, DiskId disk) {
         metadata.given().node(new Node(node, "here/1/" + node, ""));
         metadata.given().disk(new Disk(disk, node, "/disk/" + disk, Disk.State.HEALTHY, 1000, 1000));
         chunks.put(disk, new TreeMap<>());
     }
 
-    void write(Volume volume, ExtentId extent) {
+    public void write(Volume volume, ExtentId extent) {
         for (int i = 0; i < volume.members().size(); i++) {
             DiskId disk = volume.members().get(i).disk();
             chunks.get(disk)
