@@ -1,58 +1,94 @@
 package io.coffer.common.backup;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 
 /** What opens a repository: a passphrase, a key file, or nothing, with which nothing is encrypted. It never shows itself. */
 public final class BackupKey {
     /** Backups hold secrets: whoever can read such a repository has them. */
-    public static final BackupKey NONE = new BackupKey(new byte[0]);
+    public static final BackupKey NONE = new BackupKey(List.of());
 
-    private final byte[] secret;
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+    private static final String EMPTY_FILE = "the key file is empty: write a passphrase into it";
 
-    private BackupKey(byte[] secret) {
-        this.secret = secret;
+    private final List<byte[]> secrets;
+
+    private BackupKey(List<byte[]> secrets) {
+        this.secrets = secrets;
     }
 
     public static BackupKey ofPassphrase(String passphrase) throws BackupException {
-        return of(passphrase.getBytes(StandardCharsets.UTF_8), "the passphrase is empty");
+        if (passphrase.isEmpty()) {
+            throw new BackupException("the passphrase is empty");
+        }
+        return new BackupKey(List.of(passphrase.getBytes(StandardCharsets.UTF_8)));
     }
 
     /**
-     * @param content of the file, of any length; line ends behind it don't count, so that a file with a passphrase does what the
-     *     passphrase does
+     * A file with a passphrase does what the passphrase does, whichever editor saved it: line ends behind it don't count, and text with a
+     * byte-order mark is converted to plain UTF-8. Such a file also opens a repository that was made with its unconverted bytes.
      */
     public static BackupKey ofFile(byte[] content) throws BackupException {
-        return of(Arrays.copyOf(content, length(content)), "the key file is empty");
+        if (isEmpty(content)) {
+            throw new BackupException(EMPTY_FILE);
+        }
+        byte[] raw = withoutLineEnds(content);
+        byte[] converted = withoutLineEnds(converted(content));
+        return new BackupKey(Arrays.equals(converted, raw) ? List.of(raw) : List.of(converted, raw));
     }
 
-    /** Whether a file with this content has no secret in it. */
+    /** Whether a file with this content has nothing but line ends in it. */
     public static boolean isEmpty(byte[] content) {
-        return length(content) == 0;
+        return withoutLineEnds(content).length == 0;
     }
 
-    private static int length(byte[] content) {
+    private static byte[] withoutLineEnds(byte[] content) {
         int length = content.length;
         while (length > 0 && (content[length - 1] == '\n' || content[length - 1] == '\r')) {
             length--;
         }
-        return length;
+        return Arrays.copyOf(content, length);
     }
 
-    private static BackupKey of(byte[] secret, String refusal) throws BackupException {
-        if (secret.length == 0) {
-            throw new BackupException(refusal);
+    /** Only well-formed text is converted, so that a binary key that happens to begin with a byte-order mark stays as hard to guess. */
+    private static byte[] converted(byte[] content) {
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            try {
+                String text =
+                        charset.newDecoder().decode(ByteBuffer.wrap(content)).toString();
+                if (text.startsWith(BYTE_ORDER_MARK)) {
+                    return text.substring(BYTE_ORDER_MARK.length()).getBytes(StandardCharsets.UTF_8);
+                }
+            } catch (CharacterCodingException e) {
+                // It is in another encoding, or it isn't text.
+            }
         }
-        return new BackupKey(secret);
+        return content;
     }
 
     public boolean isNone() {
-        return secret.length == 0;
+        return secrets.isEmpty();
     }
 
-    /** Not to be changed. */
-    byte[] secret() {
-        return secret;
+    /**
+     * The secret for a new repository. Not to be changed.
+     *
+     * @throws BackupException if the file has a byte-order mark and no text
+     */
+    byte[] secret() throws BackupException {
+        if (secrets.getFirst().length == 0) {
+            throw new BackupException(EMPTY_FILE);
+        }
+        return secrets.getFirst();
+    }
+
+    /** The secrets to try on an existing repository. Not to be changed. */
+    List<byte[]> candidates() {
+        return secrets;
     }
 
     @Override

@@ -30,7 +30,7 @@ record RepositoryHeader(BackupMessages.RepositoryHeader message) {
     private static final int SALT_BYTES = 16;
     private static final String WRAPPED = "repository key";
 
-    static RepositoryHeader create(BackupKey key, BackupOwner owner, Environment environment) {
+    static RepositoryHeader create(BackupKey key, BackupOwner owner, Environment environment) throws BackupException {
         byte[] made = environment.randomBytes(RepositoryKey.BYTES);
         BackupMessages.RepositoryHeader.Builder header = BackupMessages.RepositoryHeader.newBuilder();
         if (key.isNone()) {
@@ -156,14 +156,17 @@ record RepositoryHeader(BackupMessages.RepositoryHeader message) {
         if (!cost.isReasonable()) {
             throw damaged(target);
         }
-        byte[] derived = cost.derive(key.secret(), derivation.getSalt().toByteArray(), RepositoryKey.BYTES);
-        try {
-            byte[] opened = new Sealer(derived, environment.random())
-                    .open(WRAPPED, message.getKey().asReadOnlyByteBuffer());
-            return new RepositoryKey(opened, true, environment.random());
-        } catch (GeneralSecurityException e) {
-            throw new BackupException("this passphrase or key file doesn't open the backups in " + target);
+        for (byte[] secret : key.candidates()) {
+            byte[] derived = cost.derive(secret, derivation.getSalt().toByteArray(), RepositoryKey.BYTES);
+            try {
+                byte[] opened = new Sealer(derived, environment.random())
+                        .open(WRAPPED, message.getKey().asReadOnlyByteBuffer());
+                return new RepositoryKey(opened, true, environment.random());
+            } catch (GeneralSecurityException e) {
+                // The next one may fit.
+            }
         }
+        throw new BackupException("this passphrase or key file doesn't open the backups in " + target);
     }
 
     BackupOwner owner(RepositoryKey key) throws BackupException {

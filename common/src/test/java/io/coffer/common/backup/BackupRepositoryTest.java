@@ -165,6 +165,46 @@ final class BackupRepositoryTest {
     }
 
     @Test
+    void aPassphraseIsTheSameWhicheverEditorSavedIt() throws Exception {
+        BackupKey plain = passphrase("naïve horse");
+        BackupRepository.open(target, plain, OWNER, environment);
+        for (String encoding : new String[] {"utf-8", "utf-16le", "utf-16be"}) {
+            BackupKey saved = BackupKey.ofFile("\uFEFFnaïve horse\r\n".getBytes(encoding));
+            assertOpens(target, saved);
+            DirectoryTarget other = new DirectoryTarget(files.subdirectory(encoding));
+            BackupRepository.open(other, saved, OWNER, environment);
+            assertOpens(other, plain);
+        }
+    }
+
+    @Test
+    void aRepositoryThatWasMadeWithUnconvertedBytesOpens() throws Exception {
+        for (String text : new String[] {"\uFEFFcorrect horse", "\uFEFF"}) {
+            DirectoryTarget place = new DirectoryTarget(files.subdirectory("of" + text.length()));
+            BackupRepository.open(place, passphrase(text), OWNER, environment);
+            assertOpens(place, BackupKey.ofFile((text + "\n").getBytes(StandardCharsets.UTF_8)));
+        }
+    }
+
+    @Test
+    void aBinaryKeyThatBeginsLikeTextIsNotConverted() throws Exception {
+        byte[] loneSurrogate = {(byte) 0xFE, (byte) 0xFF, (byte) 0xDC, 1, 2, 3};
+        assertThat(BackupKey.ofFile(loneSurrogate).secret()).isEqualTo(loneSurrogate);
+    }
+
+    @Test
+    void aByteOrderMarkAloneMakesNoRepository() throws Exception {
+        BackupKey empty = BackupKey.ofFile("\uFEFF\r\n".getBytes(StandardCharsets.UTF_16LE));
+        assertThatThrownBy(() -> BackupRepository.open(target, empty, OWNER, environment))
+                .hasMessageStartingWith("the key file is empty");
+    }
+
+    private void assertOpens(BackupTarget place, BackupKey key) throws Exception {
+        assertThat(BackupRepository.openToRead(place, key, environment).isEncrypted())
+                .isTrue();
+    }
+
+    @Test
     void withAKeyNothingCanBeReadAndWithoutOneEverything() throws Exception {
         backUp(open(), content);
         assertThat(everything())
