@@ -74,7 +74,7 @@ public final class BackupRepository {
         if (!found.history().equals(wanted.history())) {
             throw new BackupException("the backups in " + target
                     + " belong to this cluster before a restore, or to a copy of it: take another place, or take this one over"
-                    + " if nothing else writes there any more");
+                    + " with 'coffer admin backup create --take-over' if nothing else writes there any more");
         }
     }
 

@@ -123,9 +123,10 @@ final class StoreDirectories {
             }
         }
         if (holder == null) {
-            throw new StartException("the metadata of this store are gone: there are files of it in "
-                    + used.getFirst().path() + ", but 'meta' is missing or empty."
-                    + " Mount or restore it, or name all directories of the store; a new store needs empty ones");
+            throw new StartException(
+                    "the metadata of this store are gone: there are files of it in "
+                            + used.getFirst().path() + ", but 'meta' is missing or empty."
+                            + " Mount it, name all directories of the store, or bring it back from a backup with 'coffer restore'; a new store needs empty ones");
         }
         return holders;
     }

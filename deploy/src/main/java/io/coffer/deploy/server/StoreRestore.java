@@ -48,9 +48,15 @@ public final class StoreRestore {
             if (MetadataRestore.isInUse(directory.existing(StoreDirectory.META))) {
                 throw new StartException(
                         directory.path()
-                                + " still has metadata: start the store with it. If they can't be used, move 'meta' out of it first");
+                                + " still has metadata: start the store with it. To replace them, stop the store if it runs, and move 'meta' out of each of its directories");
             }
             backup.requireSameCluster(directory.path(), directory.clusterOfChunks());
+        }
+        for (StoreDirectory directory : directories) {
+            if (directory.clusterOfChunks().isEmpty()) {
+                backup.tell(directory.path() + " has no disk of this store and is taken as a new, empty one."
+                        + " If you didn't expect that, check its name and whether it is mounted.");
+            }
         }
         restore();
     }

@@ -221,7 +221,7 @@ class RestoreIT {
         assertThat(sizes(temp)).isEqualTo(untouched);
         Files.write(piece, whole);
 
-        succeeded(restore(empty, ""), "lost: kept/large", "1 of 2 objects");
+        succeeded(restore(empty, ""), empty + " has no disk of this store", "lost: kept/large", "1 of 2 objects");
         try (StoreProcess store = StoreProcess.start(List.of(empty));
                 S3Client s3 = client(store.s3())) {
             assertThat(s3.getObjectAsBytes(request -> request.bucket(BUCKET).key("small"))
