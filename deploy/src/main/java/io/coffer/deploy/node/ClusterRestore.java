@@ -158,7 +158,7 @@ public final class ClusterRestore {
         Metaservers known = new Metaservers(config.node().metaservers());
         known.follow(() -> map);
         for (HostPort address : known.all()) {
-            if (MetaserverProbe.ask(JoinedNode.connector(tls), address.toString()) != MetaserverProbe.Finding.NOBODY) {
+            if (MetaserverProbe.answers(JoinedNode.connector(tls), address.toString())) {
                 throw new BackupException("a metaserver of this cluster still answers at " + address
                         + ": a lost metaserver is filled by the others, and a restore needs all of them stopped");
             }

@@ -2,13 +2,16 @@ package io.coffer.deploy.node;
 
 import io.coffer.common.chunk.remote.ChunkClientOptions;
 import io.coffer.common.chunk.remote.RemoteChunkStores;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.config.HostPort;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.remote.MetaserverProbe;
@@ -55,6 +58,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,6 +90,7 @@ final class MetaserverProcess implements RoleProcess {
             checkRaftAddress(meta, node.identity().node(), raft);
             ClusterKey key = node.clusterKey();
             node.renewBy(storedAuthority(meta, key, random), random);
+            requireStillMember(node, meta);
             meta.joinCluster(
                     new ClusterConfig(node.node(reachedAt, raft), node.seeds(), background()),
                     node.connector(),
@@ -95,9 +100,7 @@ final class MetaserverProcess implements RoleProcess {
                     surroundings.dismissal()::tell,
                     random);
             node.follow(meta.watch()::current);
-            Thread asking =
-                    Thread.ofVirtual().name("removal-check").start(() -> endIfRemoved(node, surroundings.dismissal()));
-            opened.add(asking::interrupt);
+
             RemoteChunkStores stores = opened.add(new RemoteChunkStores(
                     meta.watch()::current,
                     new RemoteChunkStores.Caller(
@@ -188,14 +191,28 @@ final class MetaserverProcess implements RoleProcess {
                 () -> new TreeMap<>(Map.of(BackupSource.CLUSTER_KEY, key.bytes())));
     }
 
-    /** Former metaservers that come back after a restore may elect a leader among themselves, and then their heartbeats never reach a server that knows better. */
-    private void endIfRemoved(JoinedNode node, Dismissal dismissal) {
-        for (String other : node.seeds()) {
-            if (!other.equals(reachedAt)
-                    && MetaserverProbe.ask(node.connector(), other) == MetaserverProbe.Finding.CALLER_REMOVED) {
-                dismissal.tell(Removal.text(node.identity().node()));
-                return;
-            }
+    /**
+     * Asks the others before it serves. Former metaservers that come back after a restore could elect a leader among themselves and serve the former
+     * metadata, and their heartbeats would never reach a server that knows better.
+     */
+    private void requireStillMember(JoinedNode node, MetaServer meta) throws StartException {
+        NodeId self = node.identity().node();
+        ClusterMap stored = meta.storedMap().orElse(ClusterMap.EMPTY);
+        if (!stored.nodes().containsKey(self)) {
+            return;
+        }
+        Metaservers known = new Metaservers(config.node().metaservers());
+        known.follow(() -> stored);
+        List<CompletableFuture<Boolean>> answers = known.all().stream()
+                .map(HostPort::toString)
+                .filter(other -> !other.equals(reachedAt))
+                .map(other -> CompletableFuture.supplyAsync(
+                        () -> MetaserverProbe.excludes(node.connector(), other, self, stored.revision()),
+                        Thread::startVirtualThread))
+                .toList();
+        if (answers.stream().anyMatch(CompletableFuture::join)) {
+            throw new StartException(
+                    Removal.text(self), new RefusedException(Refusal.NODE_REMOVED, Removal.text(self)));
         }
     }
 

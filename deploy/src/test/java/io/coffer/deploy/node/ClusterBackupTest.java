@@ -1,6 +1,7 @@
 package io.coffer.deploy.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.admin.AdminCommand;
@@ -110,15 +111,21 @@ final class ClusterBackupTest {
         cluster.startGateway("");
         readAll();
 
-        FutureTask<RoleProcess> former = new FutureTask<>(() -> cluster.startMetaserver("second", ""));
-        Thread starting = Thread.ofPlatform().unstarted(former);
-        CountDownLatch dismissed = new CountDownLatch(1);
-        cluster.onDismissal(dismissed::countDown);
-        starting.start();
-        SOON.until(() -> dismissed.getCount() == 0);
-        starting.interrupt();
-        starting.join();
+        assertThatThrownBy(() -> cluster.startMetaserver("second", "")).hasMessageContaining("was removed");
         assertThat(admin("node", "list")).doesNotContain("second");
+    }
+
+    @Test
+    void aMetaserverThatJoinedAfterTheBackupStaysOutToo() throws Exception {
+        assertThat(admin("backup", "create", place, "--unencrypted")).startsWith("0 ");
+        cluster.startSecondMetaserver(cluster.token("metaserver"));
+        SOON.until(() -> cluster.metrics("second metaserver").contains("coffer_raft_members{group=\"0\"} 2"));
+        cluster.stop();
+        Files.move(temp.resolve("meta"), temp.resolve("lost"));
+        assertThat(restore("meta")).startsWith("0 ");
+        cluster.startMetaserver();
+
+        assertThatThrownBy(() -> cluster.startSecondMetaserver("")).hasMessageContaining("was removed");
     }
 
     @Test

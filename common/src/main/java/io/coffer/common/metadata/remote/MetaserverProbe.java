@@ -1,36 +1,63 @@
 package io.coffer.common.metadata.remote;
 
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.wire.MapUpdates;
 import io.coffer.common.rpc.Removal;
 import io.coffer.proto.rpc.MetadataGrpc;
+import io.coffer.proto.rpc.MetadataMessages.MapUpdate;
 import io.coffer.proto.rpc.MetadataMessages.PingRequest;
+import io.coffer.proto.rpc.MetadataMessages.WatchMapRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.Iterator;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
-/** Asks whether a metaserver of the caller's cluster runs at an address. */
+/** Questions to whatever metaserver of the caller's cluster runs at one address. */
 public final class MetaserverProbe {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** What was found there. */
-    public enum Finding {
-        NOBODY,
-        METASERVER,
-        /** A metaserver, which says that the caller was removed from the cluster. */
-        CALLER_REMOVED
-    }
-
     private MetaserverProbe() {}
 
-    public static Finding ask(Connector connector, String address) {
-        ManagedChannel channel = connector.to(address).build();
+    /** Whether there is one. */
+    public static boolean answers(Connector connector, String address) {
+        return ask(connector, address, stub -> stub.ping(PingRequest.getDefaultInstance()) != null);
+    }
+
+    /**
+     * Whether it knows that the caller is no node of the cluster any more: it was removed, or the metadata were restored without it.
+     *
+     * @param revision of a map that has the caller
+     */
+    public static boolean excludes(Connector connector, String address, NodeId caller, long revision) {
+        return ask(connector, address, stub -> {
+            MapUpdates updates = new MapUpdates();
+            Iterator<MapUpdate> stream = stub.watchMap(WatchMapRequest.getDefaultInstance());
+            while (stream.hasNext()) {
+                Optional<ClusterMap> map = updates.add(stream.next()).map(whole -> whole.applyTo(ClusterMap.EMPTY));
+                if (map.isPresent()) {
+                    return map.get().revision() > revision && !map.get().nodes().containsKey(caller);
+                }
+            }
+            return false;
+        });
+    }
+
+    /** A server that refuses the caller as removed says yes to both questions. Silence is a no. */
+    private static boolean ask(
+            Connector connector, String address, Predicate<MetadataGrpc.MetadataBlockingStub> question) {
+        ManagedChannel channel = connector
+                .to(address)
+                .maxInboundMessageSize(MetadataGrpcLimits.ANSWER_BYTES)
+                .build();
         try {
-            MetadataGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .ping(PingRequest.getDefaultInstance());
-            return Finding.METASERVER;
+            return question.test(
+                    MetadataGrpc.newBlockingStub(channel).withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
         } catch (StatusRuntimeException e) {
-            return Removal.isToldBy(e) ? Finding.CALLER_REMOVED : Finding.NOBODY;
+            return Removal.isToldBy(e);
         } finally {
             channel.shutdownNow();
         }
