@@ -9,6 +9,7 @@ import io.coffer.proto.metadata.ValueMessages;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -59,6 +60,15 @@ public record ClusterMap(
                 volumes.stream().collect(Collectors.toMap(Volume::id, Function.identity())),
                 groups.stream().collect(Collectors.toMap(MetadataGroup::id, Function.identity())),
                 removed.stream().collect(Collectors.toMap(RemovedNode::id, Function.identity())));
+    }
+
+    /** The protection policy of this name; empty if there is none. */
+    public Optional<ProtectionPolicy> policy(String name) {
+        try {
+            return Optional.of(ProtectionPolicy.of(ProtectionScheme.parse(name)));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     /** Lists ascend by id, so that equal maps have equal bytes. */

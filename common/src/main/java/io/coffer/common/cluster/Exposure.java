@@ -30,6 +30,6 @@ public record Exposure(int spare, int missing, int volumes) {
     public static Exposure of(ClusterMap map, Volume volume) {
         int whole = RepairStatus.wholeSlots(map, volume);
         return new Exposure(
-                whole - RepairStatus.readable(volume.scheme()), volume.scheme().width() - whole, 1);
+                whole - volume.scheme().readQuorum(), volume.scheme().width() - whole, 1);
     }
 }

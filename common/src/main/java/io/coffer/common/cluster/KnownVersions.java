@@ -8,8 +8,11 @@ public record KnownVersions(int oldest, int newest) {
     /** Of clusters that never heard of versions. */
     public static final int FIRST = 1;
 
+    /** The version that brings protection policies and erasure-coded volumes. */
+    public static final int ERASURE_CODES = 3;
+
     /** Those of this program. */
-    public static final KnownVersions OWN = new KnownVersions(FIRST, 2);
+    public static final KnownVersions OWN = new KnownVersions(FIRST, 3);
 
     /** Those of a program that doesn't tell. */
     public static final KnownVersions UNTOLD = new KnownVersions(FIRST, FIRST);

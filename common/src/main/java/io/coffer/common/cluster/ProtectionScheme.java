@@ -12,6 +12,14 @@ public sealed interface ProtectionScheme {
     /** The number of chunks that must be durable before a write is acknowledged. */
     int writeQuorum();
 
+    /** The number of chunks that it takes to read an extent. */
+    int readQuorum();
+
+    /** The number of members that may be lost without loss of data. */
+    default int losses() {
+        return width() - readQuorum();
+    }
+
     /** Whole copies, each of the extent's length. Written {@code replica-3}. */
     record Replicated(int copies) implements ProtectionScheme {
         public Replicated {
@@ -28,6 +36,11 @@ public sealed interface ProtectionScheme {
         @Override
         public int writeQuorum() {
             return copies / 2 + 1;
+        }
+
+        @Override
+        public int readQuorum() {
+            return 1;
         }
 
         @Override
@@ -52,6 +65,16 @@ public sealed interface ProtectionScheme {
         @Override
         public int writeQuorum() {
             return data + Math.max(1, (parity + 1) / 2);
+        }
+
+        @Override
+        public int readQuorum() {
+            return data;
+        }
+
+        /** Copies that bear as many losses, or the most copies there can be. */
+        public Replicated asCopies() {
+            return new Replicated(Math.min(parity + 1, MAX_COPIES));
         }
 
         @Override

@@ -30,7 +30,7 @@ public record RepairStatus(
                 healthy++;
             } else if (live >= volume.scheme().writeQuorum()) {
                 degraded++;
-            } else if (live >= readable(volume.scheme())) {
+            } else if (live >= volume.scheme().readQuorum()) {
                 atRisk++;
             } else {
                 unavailable++;
@@ -68,14 +68,6 @@ public record RepairStatus(
         Node node = map.nodes().get(place.node());
         Disk disk = map.disks().get(place.disk());
         return node == null || node.state() == Node.State.LOST || disk == null || disk.state() == Disk.State.FAILED;
-    }
-
-    /** How many slots it takes to read what a volume holds. */
-    static int readable(ProtectionScheme scheme) {
-        return switch (scheme) {
-            case ProtectionScheme.Replicated ignored -> 1;
-            case ProtectionScheme.ErasureCoded coded -> coded.data();
-        };
     }
 
     /** Whether nothing is left to do. */

@@ -1,0 +1,54 @@
+package io.coffer.common.erasure;
+
+/**
+ * Where the bytes of an extent lie in the chunks of an erasure code. The extent is cut into rows of {@code data} cells, and cell {@code i}
+ * of every row belongs to chunk {@code i}. The cells of the last row shrink so that it needs fewer than {@code data} zeros at its end. All
+ * chunks of an extent, those with parity included, therefore have the same length, and none is empty.
+ *
+ * <p>This layout is a stored format: see {@code docs/formats/erasure-code.md}.
+ *
+ * @param data the number of chunks that hold the extent's own bytes
+ */
+public record Striping(long extentLength, int data) {
+    /** The length of each cell of a full row. It equals a gateway's buffer, so that a piece of a download is one read of one disk. */
+    public static final int CELL_BYTES = 256 * 1024;
+
+    public Striping {
+        if (extentLength < 1 || data < 1) {
+            throw new IllegalArgumentException(extentLength + " bytes in " + data + " chunks");
+        }
+    }
+
+    /**
+     * The place of a byte, and the rest of its cell.
+     *
+     * @param index of the chunk
+     * @param chunkOffset of the byte in that chunk
+     * @param cellOffset of the byte in its cell
+     * @param left bytes from this one to the end of the cell
+     */
+    public record Place(int index, long chunkOffset, int cellOffset, int left) {}
+
+    /** The length of every chunk. */
+    public long chunkLength() {
+        return Math.ceilDiv(extentLength, data);
+    }
+
+    /** The number of zeros behind the extent that fill the last row. */
+    public int padding() {
+        return (int) (chunkLength() * data - extentLength);
+    }
+
+    /** Finds a byte of the extent, or of the padding behind it. */
+    public Place locate(long position) {
+        if (position < 0 || position >= chunkLength() * data) {
+            throw new IllegalArgumentException("byte " + position + " of " + this);
+        }
+        long rowBytes = (long) data * CELL_BYTES;
+        long rowOffset = position / rowBytes * CELL_BYTES;
+        int cell = (int) Math.min(CELL_BYTES, chunkLength() - rowOffset);
+        int inRow = (int) (position % rowBytes);
+        int inCell = inRow % cell;
+        return new Place(inRow / cell, rowOffset + inCell, inCell, cell - inCell);
+    }
+}
