@@ -24,6 +24,19 @@ public record ExtentId(long high, long low) implements Comparable<ExtentId> {
         return new ExtentId(words[0], words[1]);
     }
 
+    /**
+     * A new id for the coded extent that replaces this stand-in. It keeps {@link #low}, by which a restore finds it on the disks. It is born at
+     * {@code millis}, or a millisecond after this one if that is later, so the two always differ.
+     */
+    public ExtentId successor(long millis, RandomGenerator random) {
+        return new ExtentId(TimeOrderedId.high(Math.max(millis, birthMillis() + 1), random.nextLong()), low);
+    }
+
+    /** Whether {@link #successor} of {@code standIn} can have made this id. */
+    public boolean succeeds(ExtentId standIn) {
+        return low == standIn.low && birthMillis() > standIn.birthMillis();
+    }
+
     /** Milliseconds since 1970 at which the id was made. */
     public long birthMillis() {
         return TimeOrderedId.birthMillis(high);

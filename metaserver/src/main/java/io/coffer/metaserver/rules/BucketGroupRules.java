@@ -11,6 +11,7 @@ import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.encryption.RenewSeals;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
+import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.PartitionRules;
@@ -19,6 +20,7 @@ import io.coffer.metaserver.state.encryption.SealRules;
 import io.coffer.metaserver.state.object.ContentRules;
 import io.coffer.metaserver.state.object.ObjectRules;
 import io.coffer.metaserver.state.reclaim.ReclaimRules;
+import io.coffer.metaserver.state.standin.StandInRules;
 import io.coffer.metaserver.state.upload.UploadRules;
 import io.coffer.metaserver.store.Transaction;
 
@@ -44,6 +46,7 @@ public final class BucketGroupRules implements GroupRules {
             case PartitionCommand<?> c -> partitions.apply(tx, stamp, c);
             case ObjectCommand<?> c -> objects.apply(tx, stamp, c);
             case UploadCommand<?> c -> uploads.apply(tx, stamp, c);
+            case ReplaceStandIn c -> StandInRules.replace(tx, stamp, c);
             case RenewSeals c -> SealRules.renew(tx, c);
             case RaiseGroupVersion c -> ClusterVersionRules.raise(tx, c.version());
             case ReclaimCommand<?> c -> reclaim.apply(tx, stamp, c);

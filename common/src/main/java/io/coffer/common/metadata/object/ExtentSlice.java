@@ -1,5 +1,6 @@
 package io.coffer.common.metadata.object;
 
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.ExtentId;
@@ -7,6 +8,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.proto.metadata.ValueMessages;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A run of bytes inside an extent.
@@ -16,13 +18,27 @@ import io.coffer.proto.metadata.ValueMessages;
  * @param offset of the first byte inside the extent
  * @param length bytes, at least 1
  * @param seal of the extent; an encrypted one is longer than the bytes in it, whose tags follow them
+ * @param standsInFor null unless the extent is a stand-in: then the kind of volume that it is to be coded into
  */
 public record ExtentSlice(
-        ExtentId extent, VolumeId volume, GroupId owner, long extentLength, long offset, long length, Seal seal) {
+        ExtentId extent,
+        VolumeId volume,
+        GroupId owner,
+        long extentLength,
+        long offset,
+        long length,
+        Seal seal,
+        @Nullable VolumeKind standsInFor) {
     public ExtentSlice {
         if (offset < 0 || length < 1 || offset > extentLength - length) {
             throw new IllegalArgumentException("slice " + offset + "+" + length + " of " + extentLength);
         }
+    }
+
+    /** Bytes of an extent that is no stand-in. */
+    public ExtentSlice(
+            ExtentId extent, VolumeId volume, GroupId owner, long extentLength, long offset, long length, Seal seal) {
+        this(extent, volume, owner, extentLength, offset, length, seal, null);
     }
 
     /** Bytes that aren't encrypted. */
@@ -31,12 +47,17 @@ public record ExtentSlice(
     }
 
     public ExtentSlice withSeal(Seal now) {
-        return new ExtentSlice(extent, volume, owner, extentLength, offset, length, now);
+        return new ExtentSlice(extent, volume, owner, extentLength, offset, length, now, standsInFor);
+    }
+
+    /** The same bytes, marked as copies that are to be coded into a volume of this kind. */
+    public ExtentSlice asStandInFor(VolumeKind kind) {
+        return new ExtentSlice(extent, volume, owner, extentLength, offset, length, seal, kind);
     }
 
     /** The part of this slice that starts {@code skip} bytes in and has {@code take} bytes. */
     public ExtentSlice cut(long skip, long take) {
-        return new ExtentSlice(extent, volume, owner, extentLength, offset + skip, take, seal);
+        return new ExtentSlice(extent, volume, owner, extentLength, offset + skip, take, seal, standsInFor);
     }
 
     public ValueMessages.ExtentSlice toMessage() {
@@ -51,6 +72,9 @@ public record ExtentSlice(
         if (!seal.isNone()) {
             m.setSeal(Messages.wrap(seal.bytes()));
         }
+        if (standsInFor != null) {
+            m.setStandsInFor(standsInFor.toString());
+        }
         return m.build();
     }
 
@@ -62,6 +86,7 @@ public record ExtentSlice(
                 m.getExtentLength(),
                 m.getOffset(),
                 m.getLength() == 0 ? m.getExtentLength() : m.getLength(),
-                Seal.fromMessage(m.getSeal()));
+                Seal.fromMessage(m.getSeal()),
+                m.getStandsInFor().isEmpty() ? null : VolumeKind.parse(m.getStandsInFor()));
     }
 }

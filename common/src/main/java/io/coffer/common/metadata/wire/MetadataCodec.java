@@ -53,6 +53,9 @@ import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.reclaim.ReclaimReply;
 import io.coffer.common.metadata.reclaim.ReleasedReply;
+import io.coffer.common.metadata.standin.ListStandIns;
+import io.coffer.common.metadata.standin.ReplaceStandIn;
+import io.coffer.common.metadata.standin.StandInsReply;
 import io.coffer.common.metadata.upload.PartReply;
 import io.coffer.common.metadata.upload.PartsPage;
 import io.coffer.common.metadata.upload.UploadCommand;
@@ -131,6 +134,7 @@ public final class MetadataCodec {
             case PUT_PART -> UploadCommand.PutPart.fromMessage(m.getPutPart());
             case COMPLETE_UPLOAD -> UploadCommand.CompleteUpload.fromMessage(m.getCompleteUpload());
             case ABORT_UPLOAD -> UploadCommand.AbortUpload.fromMessage(m.getAbortUpload());
+            case REPLACE_STAND_IN -> ReplaceStandIn.fromMessage(m.getReplaceStandIn());
             case RENEW_SEALS -> RenewSeals.fromMessage(m.getRenewSeals());
             case FORGET_EXTENTS -> ReclaimCommand.ForgetExtents.fromMessage(m.getForgetExtents());
             case RELEASE_PARTS -> ReclaimCommand.ReleaseParts.fromMessage(m.getReleaseParts());
@@ -168,6 +172,7 @@ public final class MetadataCodec {
             case GET_UPLOAD -> UploadQuery.GetUpload.fromMessage(m.getGetUpload());
             case LIST_PARTS -> UploadQuery.ListParts.fromMessage(m.getListParts());
             case LIST_OBJECT_PARTS -> UploadQuery.ListObjectParts.fromMessage(m.getListObjectParts());
+            case LIST_STAND_INS -> ListStandIns.fromMessage(m.getListStandIns());
             case FIND_SEALS -> FindSeals.fromMessage(m.getFindSeals());
             case FIND_UNREFERENCED -> ReclaimQuery.FindUnreferenced.fromMessage(m.getFindUnreferenced());
             case DUE_EXTENTS -> ReclaimQuery.DueExtents.fromMessage(m.getDueExtents());
@@ -214,6 +219,7 @@ public final class MetadataCodec {
             case UPLOADS_PAGE -> UploadsPage.fromMessage(m.getUploadsPage());
             case UPLOAD -> UploadReply.fromMessage(m.getUpload());
             case PARTS_PAGE -> PartsPage.fromMessage(m.getPartsPage());
+            case STAND_INS -> StandInsReply.fromMessage(m.getStandIns());
             case SEALS -> SealsReply.fromMessage(m.getSeals());
             case SEALS_PAGE -> SealsPage.fromMessage(m.getSealsPage());
             case RELEASED -> ReleasedReply.fromMessage(m.getReleased());

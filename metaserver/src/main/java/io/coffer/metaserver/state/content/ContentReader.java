@@ -129,7 +129,7 @@ public final class ContentReader {
     private DataRun cut(StoredRun run, long length) {
         return switch (run) {
             case StoredRun.InExtent extent ->
-                new DataRun.ExtentRun(extent.slice().cut(skip, length));
+                new DataRun.ExtentRun(Forwards.resolve(reader, extent.slice()).cut(skip, length));
             case StoredRun.InlineRow row -> {
                 ByteBuffer bytes = reader.get(ContentRows.INLINE, Keys.number(row.id()));
                 if (bytes == null || bytes.remaining() != row.rowSize()) {

@@ -1,5 +1,7 @@
 package io.coffer.metaserver.state.content;
 
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
@@ -22,6 +24,15 @@ public final class ReclaimQueue {
     /** Queues something whose bytes are to be given back. */
     public static void add(Transaction tx, ReleaseTask task, long dueMillis) {
         tx.put(ReclaimRows.DUE_RELEASES, ReclaimRows.dueRelease(dueMillis, task), true);
+    }
+
+    /** Takes all references from an extent, and queues it to have its chunks deleted. */
+    public static void add(Transaction tx, GroupId owner, ExtentId id, StoredExtent extent, long dueMillis) {
+        tx.put(ContentRows.EXTENTS, ContentRows.extent(id), extent.withReferences(0, dueMillis));
+        tx.put(
+                ReclaimRows.DUE_EXTENTS,
+                ReclaimRows.dueExtent(dueMillis, id),
+                new ExtentSlice(id, extent.volume(), owner, extent.length(), 0, extent.length()));
     }
 
     /** The rows of {@link ReclaimRows#DUE_RELEASES} that are due, oldest first. */

@@ -11,15 +11,17 @@ import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.metaserver.state.InvariantViolation;
 import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.Scope;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.Forwards;
 import io.coffer.metaserver.state.content.ReclaimQueue;
-import io.coffer.metaserver.state.content.ReclaimRows;
 import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.state.content.Retired;
 import io.coffer.metaserver.state.content.SealFences;
+import io.coffer.metaserver.state.content.StandInQueue;
 import io.coffer.metaserver.state.content.StoredAssembly;
 import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.state.content.StoredRun;
@@ -33,7 +35,8 @@ import java.util.List;
  * What versions and parts consist of, from its commit to its release.
  *
  * <p>Invariants: an extent's row counts the runs that lie in it, of versions, parts and retired content; an inline row belongs
- * to one of those; an assembly counts the versions and retired ones that consist of it, and its parts live as long as it.
+ * to one of those; an assembly counts the versions and retired ones that consist of it, and its parts live as long as it. A run that names
+ * a stand-in which was replaced is counted by the coded extent.
  */
 public final class ContentRules {
     /** To tell what has too many runs from what has as many as may be. */
@@ -95,13 +98,9 @@ public final class ContentRules {
     private Content takeExtents(Scope scope, List<ExtentSlice> slices) throws RefusedException {
         checkRuns(slices.size());
         SealFences.admit(scope.tx(), slices);
-        long oldest = scope.stamp().nowMillis() - Limits.COMMIT_LIMIT.toMillis();
         List<StoredRun> runs = new ArrayList<>(slices.size());
         for (ExtentSlice slice : slices) {
-            if (slice.extent().birthMillis() < oldest) {
-                throw new RefusedException(
-                        Refusal.EXTENT_TOO_OLD, slice.extent().toString());
-            }
+            requireYoung(scope.stamp(), slice.extent());
             if (!slice.owner().equals(self)) {
                 throw new RefusedException(Refusal.INVALID_ARGUMENT, "a new extent belongs to another group");
             }
@@ -110,9 +109,17 @@ public final class ContentRules {
                 throw new RefusedException(Refusal.INVALID_ARGUMENT, "extent " + slice.extent() + " isn't new");
             }
             scope.tx().put(ContentRows.EXTENTS, row, new StoredExtent(slice.volume(), slice.extentLength(), 1, 0));
+            StandInQueue.add(scope.tx(), slice);
             runs.add(new StoredRun.InExtent(slice));
         }
         return runs.isEmpty() ? Content.EMPTY : new Content.Runs(runs);
+    }
+
+    /** EXTENT_TOO_OLD for an extent that may be taken for an orphan soon, and so can't be committed. */
+    public static void requireYoung(Stamp stamp, ExtentId extent) throws RefusedException {
+        if (extent.birthMillis() < stamp.nowMillis() - Limits.COMMIT_LIMIT.toMillis()) {
+            throw new RefusedException(Refusal.EXTENT_TOO_OLD, extent.toString());
+        }
     }
 
     private static void checkRuns(int runs) throws RefusedException {
@@ -173,7 +180,8 @@ public final class ContentRules {
         tx.put(ContentRows.EXTENTS, ContentRows.extent(id), extent.withReferences(extent.references() + 1, 0));
     }
 
-    private static StoredExtent requireExtent(Transaction tx, ExtentId id) {
+    /** The row of an extent that something refers to. */
+    public static StoredExtent requireExtent(Transaction tx, ExtentId id) {
         StoredExtent extent = tx.get(ContentRows.EXTENTS, ContentRows.extent(id));
         if (extent == null) {
             throw new InvariantViolation("extent " + id + " is used and unknown");
@@ -235,20 +243,21 @@ public final class ContentRules {
         deleteInline(tx, content);
         for (StoredRun run : content.runs()) {
             if (run instanceof StoredRun.InExtent(ExtentSlice slice)) {
-                release(tx, slice.extent(), nowMillis);
+                release(tx, slice, nowMillis);
             }
         }
     }
 
-    private void release(Transaction tx, ExtentId id, long nowMillis) {
+    private void release(Transaction tx, ExtentSlice stored, long nowMillis) {
+        ExtentId id = Forwards.release(tx, stored);
         StoredExtent extent = requireExtent(tx, id);
-        long left = extent.references() - 1;
-        tx.put(ContentRows.EXTENTS, ContentRows.extent(id), extent.withReferences(left, left == 0 ? nowMillis : 0));
-        if (left == 0) {
-            tx.put(
-                    ReclaimRows.DUE_EXTENTS,
-                    ReclaimRows.dueExtent(nowMillis, id),
-                    new ExtentSlice(id, extent.volume(), self, extent.length(), 0, extent.length()));
+        if (extent.references() != 1) {
+            tx.put(ContentRows.EXTENTS, ContentRows.extent(id), extent.withReferences(extent.references() - 1, 0));
+            return;
+        }
+        ReclaimQueue.add(tx, self, id, extent, nowMillis);
+        if (stored.standsInFor() != null && id.equals(stored.extent())) {
+            StandInQueue.remove(tx, id);
         }
     }
 }

@@ -1,0 +1,27 @@
+package io.coffer.common.metadata.standin;
+
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.metadata.BucketGroupQuery;
+import io.coffer.proto.metadata.QueryMessages;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the stand-ins that wait to be coded, in the order of their ids. Only metaservers that know cluster version 3 can answer it.
+ *
+ * @param after null to begin with the first
+ * @param limit at most {@link #MAX_PAGE}; 0 asks for the totals alone
+ */
+public record ListStandIns(@Nullable ExtentId after, int limit) implements BucketGroupQuery<StandInsReply> {
+    @Override
+    public void writeTo(QueryMessages.Query.Builder envelope) {
+        QueryMessages.ListStandIns.Builder m = envelope.getListStandInsBuilder().setLimit(limit);
+        if (after != null) {
+            m.setAfter(IdCodec.encode(after));
+        }
+    }
+
+    public static ListStandIns fromMessage(QueryMessages.ListStandIns m) {
+        return new ListStandIns(m.hasAfter() ? IdCodec.extent(m.getAfter()) : null, m.getLimit());
+    }
+}

@@ -1,0 +1,34 @@
+package io.coffer.common.metadata.standin;
+
+import io.coffer.common.codec.IdCodec;
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.BucketGroupCommand;
+import io.coffer.common.metadata.Reply;
+import io.coffer.proto.metadata.CommandMessages;
+
+/**
+ * Puts a coded extent, which is durable and has the same bytes, in the place of a stand-in. Repeating a replacement that was made changes nothing
+ * and is not refused.
+ *
+ * <p>It is refused with SOURCE_CHANGED if the stand-in no longer waits, and with EXTENT_TOO_OLD as a commit is. After these two refusals nothing
+ * will ever refer to the coded extent, so its writer may delete it.
+ *
+ * @param coded made by {@link ExtentId#successor} of the stand-in
+ * @param volume of the coded extent
+ */
+public record ReplaceStandIn(ExtentId standIn, ExtentId coded, VolumeId volume)
+        implements BucketGroupCommand<Reply.Done> {
+    @Override
+    public void writeTo(CommandMessages.Command.Builder envelope) {
+        envelope.getReplaceStandInBuilder()
+                .setStandIn(IdCodec.encode(standIn))
+                .setCoded(IdCodec.encode(coded))
+                .setVolume(volume.value());
+    }
+
+    public static ReplaceStandIn fromMessage(CommandMessages.ReplaceStandIn m) {
+        return new ReplaceStandIn(
+                IdCodec.extent(m.getStandIn()), IdCodec.extent(m.getCoded()), new VolumeId(m.getVolume()));
+    }
+}

@@ -1,0 +1,58 @@
+package io.coffer.metaserver.state.standin;
+
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.standin.ReplaceStandIn;
+import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.Forward;
+import io.coffer.metaserver.state.content.ReclaimQueue;
+import io.coffer.metaserver.state.content.StandInQueue;
+import io.coffer.metaserver.state.content.StandInRows;
+import io.coffer.metaserver.state.content.StoredExtent;
+import io.coffer.metaserver.state.object.ContentRules;
+import io.coffer.metaserver.store.Transaction;
+
+/**
+ * Replaces a stand-in with the coded extent that has its bytes. No row of a version, part or piece changes, so the cost is the same however many
+ * share the stand-in, and no lock hinders it.
+ */
+public final class StandInRules {
+    private StandInRules() {}
+
+    public static Reply replace(Transaction tx, Stamp stamp, ReplaceStandIn c) throws RefusedException {
+        if (!c.coded().succeeds(c.standIn())) {
+            throw new RefusedException(
+                    Refusal.INVALID_ARGUMENT, "extent " + c.coded() + " is no successor of " + c.standIn());
+        }
+        ExtentSlice standIn = StandInQueue.find(tx, c.standIn());
+        StoredExtent known = tx.get(ContentRows.EXTENTS, ContentRows.extent(c.coded()));
+        if (known != null) {
+            // The forward row can't tell a repetition: it may be gone while copies of the object still use the coded
+            // extent.
+            if (standIn == null && known.volume().equals(c.volume())) {
+                return Reply.DONE;
+            }
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "extent " + c.coded() + " isn't new");
+        }
+        if (standIn == null) {
+            throw new RefusedException(Refusal.SOURCE_CHANGED, "stand-in " + c.standIn() + " no longer waits");
+        }
+        ContentRules.requireYoung(stamp, c.coded());
+        StoredExtent copies = ContentRules.requireExtent(tx, c.standIn());
+        tx.put(
+                ContentRows.EXTENTS,
+                ContentRows.extent(c.coded()),
+                new StoredExtent(c.volume(), copies.length(), copies.references(), 0));
+        tx.put(
+                StandInRows.FORWARDS,
+                StandInRows.forward(c.standIn()),
+                new Forward(c.coded(), c.volume(), copies.references()));
+        StandInQueue.remove(tx, c.standIn());
+        ReclaimQueue.add(tx, standIn.owner(), c.standIn(), copies, stamp.nowMillis() + Limits.RETIRE_GRACE.toMillis());
+        return Reply.DONE;
+    }
+}
