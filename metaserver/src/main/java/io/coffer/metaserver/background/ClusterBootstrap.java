@@ -3,10 +3,12 @@ package io.coffer.metaserver.background;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataClient;
@@ -17,10 +19,10 @@ import io.coffer.common.metadata.cluster.ClusterCommand.InitializeCluster;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterNode;
 import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
-import io.coffer.common.metadata.cluster.VolumeCommand.CreateVolume;
 import io.coffer.common.metadata.cluster.VolumeCommand.UpdateVolume;
 import io.coffer.common.time.WallClock;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,29 +58,39 @@ public final class ClusterBootstrap {
      */
     public Ready run(ClusterId cluster, Node node, List<DiskStatus> disks, String policy)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
-        ProtectionScheme scheme = ProtectionScheme.parse(policy);
+        ProtectionPolicy configured = calls.map()
+                .policy(policy)
+                .orElseThrow(() -> new IllegalArgumentException("there is no protection policy '" + policy + "'"));
         // First: each command raises the revision of the cluster map.
         new OrphanNotes(calls).compare(disks);
         GroupVersions.begin(calls, KnownVersions.OWN);
         calls.tell(GroupId.SYSTEM, new InitializeCluster(cluster));
         Account root = new RootAccount(calls, random).find();
         register(node, disks);
-        List<Volume> wider = VolumeWidening.of(calls.map(), policy);
+        List<Volume> wider = VolumeWidening.of(calls.map(), configured);
         for (Volume volume : wider) {
             calls.tell(GroupId.SYSTEM, new UpdateVolume(volume, volume.epoch()));
         }
         if (!wider.isEmpty()) {
             LOG.info("{} volumes from before get more copies now, as policy {} wants", wider.size(), policy);
         }
-        for (Volume volume : VolumePlan.missing(calls.map(), policy, scheme, Limits.VOLUMES_PER_START)) {
-            calls.tell(GroupId.SYSTEM, new CreateVolume(volume));
-        }
+        WantedVolumes.create(calls, calls.map(), List.of(configured), Limits.VOLUMES_PER_START);
         ClusterMap map = calls.map();
-        if (map.volumes().values().stream().noneMatch(volume -> volume.policy().equals(policy))) {
-            throw new IllegalArgumentException(
-                    "policy " + policy + " wants " + scheme.width() + " disks, there are " + disks.size());
-        }
+        requireRoom(map, configured, disks.size());
         return new Ready(root, map);
+    }
+
+    /** A store that has volumes of a kind starts even if disks are missing now. */
+    private static void requireRoom(ClusterMap map, ProtectionPolicy policy, int disks) {
+        for (VolumeKind kind : policy.kinds()) {
+            Optional<String> lack = new FailureDomains(map).lacks(kind);
+            if (lack.isPresent()
+                    && map.volumes().values().stream().map(VolumeKind::of).noneMatch(kind::equals)) {
+                int width = kind.scheme().width();
+                throw new IllegalArgumentException("policy " + policy.name()
+                        + (disks < width ? " wants " + width + " disks, there are " + disks : ": " + lack.get()));
+            }
+        }
     }
 
     private void register(Node node, List<DiskStatus> disks)

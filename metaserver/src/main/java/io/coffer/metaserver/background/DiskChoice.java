@@ -2,9 +2,12 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,15 +19,29 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Chooses disks for members of volumes: in different domains of the widest level that has enough of them, then as far apart as
- * possible, then the least used, then those that share the fewest volumes: the more disks a lost one shares volumes with, the more
- * take part in its repair. Counts what it is told of.
+ * Chooses disks for members of volumes. Among the disks that are allowed and not overloaded it takes the one that is farthest from the other
+ * members, then the least used for its size, then the one that shares the fewest volumes with them: the more disks a lost one shares volumes with,
+ * the more take part in its repair. It counts the memberships that it is told of.
  */
 final class DiskChoice {
+    /** Sizes count in so many steps of the largest disk, so that disks of nearly the same size are equals. */
+    private static final int SIZE_STEPS = 16;
+
+    /** A disk is overloaded with this many times its share of the members, and {@link #OVERLOAD_SLACK} more. */
+    private static final double OVERLOAD = 1.25;
+
+    private static final int OVERLOAD_SLACK = 2;
+
     private final FailureDomains domains;
+    private final Map<VolumeKind, Spread> spreads = new HashMap<>();
     private final List<Disk> usable;
+    private final Map<DiskId, Integer> weights = new HashMap<>();
+    private final long allWeights;
     private final Map<DiskId, Integer> memberships = new HashMap<>();
     private final Map<Set<DiskId>, Integer> together = new HashMap<>();
+    private long usableMemberships;
+
+    private record Candidate(Disk disk, boolean overloaded, long crowding, double load) {}
 
     DiskChoice(ClusterMap map) {
         this.domains = new FailureDomains(map);
@@ -32,6 +49,12 @@ final class DiskChoice {
                 .filter(disk -> isUsable(map, disk))
                 .sorted(Comparator.comparing(disk -> disk.id().value()))
                 .toList();
+        double largest = usable.stream().mapToLong(Disk::totalBytes).reduce(1, Math::max);
+        for (Disk disk : usable) {
+            weights.put(disk.id(), Math.clamp(Math.round(SIZE_STEPS * (disk.totalBytes() / largest)), 1, SIZE_STEPS));
+        }
+        this.allWeights =
+                weights.values().stream().mapToLong(Integer::longValue).sum();
     }
 
     private static boolean isUsable(ClusterMap map, Disk disk) {
@@ -44,9 +67,23 @@ final class DiskChoice {
         return usable;
     }
 
+    Spread spread(VolumeKind kind) {
+        return spreads.computeIfAbsent(kind, domains::spread);
+    }
+
     /** How many of the members it was told of are on a disk. */
     int memberships(DiskId disk) {
         return memberships.getOrDefault(disk, 0);
+    }
+
+    /** The part of so many members that a usable disk gets if all get them by their size. */
+    double share(DiskId disk, long members) {
+        return (double) (members * weights.getOrDefault(disk, 0)) / allWeights;
+    }
+
+    /** Whether a disk has far more than its share. Such a disk comes last, or a small domain would be in every volume and limit them all. */
+    boolean isOverloaded(DiskId disk) {
+        return memberships(disk) >= OVERLOAD * share(disk, usableMemberships) + OVERLOAD_SLACK;
     }
 
     void count(List<Member> members) {
@@ -58,6 +95,7 @@ final class DiskChoice {
     /** Counts one disk more beside the others of a volume. */
     void count(DiskId disk, List<Member> members) {
         memberships.merge(disk, 1, Integer::sum);
+        usableMemberships += weights.containsKey(disk) ? 1 : 0;
         for (Member other : members) {
             if (!other.disk().equals(disk)) {
                 together.merge(Set.of(disk, other.disk()), 1, Integer::sum);
@@ -66,27 +104,31 @@ final class DiskChoice {
     }
 
     /**
-     * The best disk for one more member of a volume.
+     * The best disk for one more member of a volume that keeps the rule of its kind.
      *
-     * @param width of the volume
      * @param chosen the disks of the other members
      * @param allowed false for disks that mustn't be it
      * @return empty if no disk is far enough from the others
      */
-    Optional<Disk> next(int width, Collection<DiskId> chosen, Predicate<Disk> allowed) {
-        int level = domains.widest(width);
-        return usable.stream()
-                .filter(allowed)
-                .filter(disk -> chosen.stream().noneMatch(other -> domains.together(level, disk.id(), other)))
-                .min(Comparator.<Disk>comparingInt(disk -> nearness(disk, chosen))
-                        .thenComparingInt(disk -> memberships(disk.id()))
-                        .thenComparingInt(disk -> metBefore(disk, chosen)));
+    Optional<Disk> next(VolumeKind kind, Collection<DiskId> chosen, Predicate<Disk> allowed) {
+        Spread spread = spread(kind);
+        return best(spread, chosen, allowed.and(disk -> spread.admits(disk.id(), chosen)));
     }
 
-    private int nearness(Disk disk, Collection<DiskId> chosen) {
-        return chosen.stream()
-                .mapToInt(other -> domains.shared(disk.id(), other))
-                .sum();
+    /** The best of the allowed disks beside those that are chosen. The caller sees to the rule. */
+    Optional<Disk> best(Spread spread, Collection<DiskId> chosen, Predicate<Disk> allowed) {
+        return usable.stream()
+                .filter(allowed)
+                .map(disk -> new Candidate(
+                        disk,
+                        isOverloaded(disk.id()),
+                        spread.crowding(disk.id(), chosen),
+                        (memberships(disk.id()) + 0.5) / weights.getOrDefault(disk.id(), 1)))
+                .min(Comparator.comparing(Candidate::overloaded)
+                        .thenComparingLong(Candidate::crowding)
+                        .thenComparingDouble(Candidate::load)
+                        .thenComparingInt(candidate -> metBefore(candidate.disk(), chosen)))
+                .map(Candidate::disk);
     }
 
     private int metBefore(Disk disk, Collection<DiskId> chosen) {

@@ -58,7 +58,7 @@ final class Limits {
     /** A change of free space that is worth a command, as a fraction of the disk: one part in so many. */
     static final long REPORTED_FRACTION = 200;
 
-    /** Volumes made for one policy at one start, at most: a host has some dozen disks. */
+    /** Volumes made of one kind at one start, at most: a host has some dozen disks. */
     static final int VOLUMES_PER_START = 256;
 
     /** Nodes whose heartbeats are remembered. */
@@ -76,7 +76,7 @@ final class Limits {
     /** A disk that is written to is reported this often, however little it changes. */
     static final Duration SEQUENCE_REPORTED_EVERY = Duration.ofSeconds(60);
 
-    /** Volumes made for one policy by one step. */
+    /** Volumes made of one kind by one step. */
     static final int VOLUMES_PER_STEP = 32;
 
     /** Members replaced by one step. */

@@ -6,6 +6,7 @@ import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -124,7 +125,7 @@ final class Replacements {
             }
         }
         return choice.next(
-                wish.volume().members().size(),
+                VolumeKind.of(wish.volume()),
                 staying,
                 disk -> disk.state() == Disk.State.HEALTHY
                         && !taken.contains(disk.id())

@@ -1,12 +1,11 @@
 package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.VolumeCommand.CreateVolume;
 import io.coffer.common.metadata.cluster.VolumeCommand.UpdateVolume;
 import java.util.List;
 import java.util.function.Supplier;
@@ -14,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the volumes that are missing, as nodes and disks come: for each policy in use, some per step. In a store of one process it also gives
+ * Makes the volumes that are missing, as nodes and disks come: for each kind that a policy asks for, some per step. In a store of one process it also gives
  * volumes the copies that they lack, once the disk is there that was missing when the store started.
  */
 final class VolumeKeeper implements Step {
@@ -38,25 +37,23 @@ final class VolumeKeeper implements Step {
             return Progress.DONE;
         }
         Progress progress = Progress.DONE;
-        for (String policy : policies.get()) {
-            ClusterMap map = calls.map();
-            for (Volume wider : isOneProcess ? VolumeWidening.of(map, policy) : List.<Volume>of()) {
+        ClusterMap map = calls.map();
+        List<ProtectionPolicy> configured = policies.get().stream()
+                .flatMap(name -> map.policy(name).stream())
+                .toList();
+        for (ProtectionPolicy policy : isOneProcess ? configured : List.<ProtectionPolicy>of()) {
+            for (Volume wider : VolumeWidening.of(map, policy)) {
                 calls.tell(GroupId.SYSTEM, new UpdateVolume(wider, wider.epoch()));
                 LOG.info(
                         "volume {} gets more copies now, as policy {} wants",
                         wider.id().value(),
-                        policy);
+                        policy.name());
                 progress = Progress.MORE;
             }
-            List<Volume> missing =
-                    VolumePlan.missing(map, policy, ProtectionScheme.parse(policy), Limits.VOLUMES_PER_STEP);
-            for (Volume volume : missing) {
-                calls.tell(GroupId.SYSTEM, new CreateVolume(volume));
-            }
-            if (!missing.isEmpty()) {
-                LOG.info("made {} volumes of policy {}", missing.size(), policy);
-                progress = Progress.MORE;
-            }
+        }
+        // Volumes that were widened count for their new kind, which only the next map shows.
+        if (progress == Progress.DONE && WantedVolumes.create(calls, map, configured, Limits.VOLUMES_PER_STEP)) {
+            progress = Progress.MORE;
         }
         return progress;
     }

@@ -5,6 +5,7 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
 import java.util.ArrayList;
@@ -13,9 +14,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
- * Which volumes a policy still needs, so that every disk has its share of them: a pure function of the cluster map. Volumes are
+ * Which volumes of a kind are still needed, so that every disk has its share of them: a pure function of the cluster map. Volumes are
  * only ever added; a new disk gets volumes of its own, together with the least used of the others.
  */
 final class VolumePlan {
@@ -25,21 +27,22 @@ final class VolumePlan {
     /** Memberships that a disk should have in volumes of width 1; more of them where volumes are wider. */
     private static final int VOLUMES_PER_DISK = 2;
 
+    /** Memberships that a disk should have in coded volumes, however wide they are: each is a file that is open and has to be synced. */
+    private static final int CODED_MEMBERS_PER_DISK = 8;
+
     /** The group numbers volumes by itself. */
     private static final VolumeId UNNUMBERED = new VolumeId(1);
 
-    private final String policy;
-    private final ProtectionScheme scheme;
+    private final VolumeKind kind;
     private final DiskChoice choice;
     private final Map<DiskId, Integer> firsts = new HashMap<>();
     private int volumes;
 
-    private VolumePlan(ClusterMap map, String policy, ProtectionScheme scheme) {
-        this.policy = policy;
-        this.scheme = scheme;
+    private VolumePlan(ClusterMap map, VolumeKind kind) {
+        this.kind = kind;
         this.choice = new DiskChoice(map);
         for (Volume volume : map.volumes().values()) {
-            if (volume.policy().equals(policy) && volume.state() == Volume.State.OPEN) {
+            if (volume.policy().equals(kind.toString()) && volume.state() == Volume.State.OPEN) {
                 count(volume.members());
             }
         }
@@ -52,20 +55,21 @@ final class VolumePlan {
     }
 
     /** The volumes to create, in order, at most so many; none while too few disks are there for one. */
-    static List<Volume> missing(ClusterMap map, String policy, ProtectionScheme scheme, int limit) {
-        return new VolumePlan(map, policy, scheme).missing(limit);
+    static List<Volume> missing(ClusterMap map, VolumeKind kind, int limit) {
+        return new VolumePlan(map, kind).missing(limit);
     }
 
     private List<Volume> missing(int limit) {
-        List<Disk> disks = choice.usable();
         List<Volume> missing = new ArrayList<>();
-        if (disks.size() < scheme.width()) {
-            return missing;
-        }
-        int wanted = Math.max(MIN_VOLUMES, VOLUMES_PER_DISK * disks.size());
-        int share = wanted * scheme.width() / disks.size();
-        while (missing.size() < limit && (volumes < wanted || leastUsed() < share)) {
-            Optional<Volume> next = next();
+        int disks = choice.usable().size();
+        int wanted = Math.max(
+                MIN_VOLUMES,
+                isCoded()
+                        ? Math.ceilDiv(
+                                CODED_MEMBERS_PER_DISK * disks, kind.scheme().width())
+                        : VOLUMES_PER_DISK * disks);
+        while (missing.size() < limit) {
+            Optional<Volume> next = next(disk -> volumes < wanted || lacksShare(disk.id(), wanted));
             if (next.isEmpty()) {
                 break;
             }
@@ -75,19 +79,23 @@ final class VolumePlan {
         return missing;
     }
 
-    private int leastUsed() {
-        return choice.usable().stream()
-                .mapToInt(disk -> choice.memberships(disk.id()))
-                .min()
-                .orElse(0);
+    private boolean isCoded() {
+        return kind.scheme() instanceof ProtectionScheme.ErasureCoded;
     }
 
-    /** The least used disk and those that go best with it. */
-    private Optional<Volume> next() {
+    /** A disk that comes late gets only half its share of coded volumes, as each of them adds a member to many other disks. */
+    private boolean lacksShare(DiskId disk, int wanted) {
+        int share = (int) Math.min(
+                wanted, choice.share(disk, (long) wanted * kind.scheme().width()));
+        return choice.memberships(disk) < Math.max(1, isCoded() ? share / 2 : share);
+    }
+
+    /** The least used of the disks that may begin a volume, and those that go best with it. */
+    private Optional<Volume> next(Predicate<Disk> mayBegin) {
         List<DiskId> chosen = new ArrayList<>();
         List<Member> members = new ArrayList<>();
-        while (members.size() < scheme.width()) {
-            Optional<Disk> disk = choice.next(scheme.width(), chosen, candidate -> true);
+        while (members.size() < kind.scheme().width()) {
+            Optional<Disk> disk = choice.next(kind, chosen, chosen.isEmpty() ? mayBegin : candidate -> true);
             if (disk.isEmpty()) {
                 return Optional.empty();
             }
@@ -96,6 +104,6 @@ final class VolumePlan {
         }
         // Writers take turns by the first member.
         members.sort(Comparator.comparingInt(member -> firsts.getOrDefault(member.disk(), 0)));
-        return Optional.of(new Volume(UNNUMBERED, 1, policy, scheme, Volume.State.OPEN, members));
+        return Optional.of(new Volume(UNNUMBERED, 1, kind.toString(), kind.scheme(), Volume.State.OPEN, members));
     }
 }

@@ -3,17 +3,21 @@ package io.coffer.metaserver.background;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Which volumes have fewer copies than the policy wants, because they were made when there were fewer disks, and which disks get the copies
- * that are missing: a pure function of the cluster map. Volumes are never made narrower.
+ * that are missing: a pure function of the cluster map. Volumes are never made narrower, and those of a kind that some policy asks for stay as
+ * they are.
  *
  * <p>A volume gets no more new members at a time than leave one of those that have everything in each write quorum, and no further ones while
  * these are being filled. Otherwise no member could prove that it has everything once a new disk is lost and the store was restarted
@@ -30,19 +34,22 @@ final class VolumeWidening {
     }
 
     /** The volumes as they should be, to be given to UpdateVolume with the epoch that they have. */
-    static List<Volume> of(ClusterMap map, String policy) {
-        if (!(ProtectionScheme.parse(policy) instanceof ProtectionScheme.Replicated wanted)) {
+    static List<Volume> of(ClusterMap map, ProtectionPolicy configured) {
+        if (!(configured.large() instanceof ProtectionScheme.Replicated wanted)) {
             return List.of();
         }
+        Set<VolumeKind> asked = WantedVolumes.kinds(map, List.of(configured));
         VolumeWidening widening = new VolumeWidening(map);
         return map.volumes().values().stream()
                 .filter(volume -> volume.scheme() instanceof ProtectionScheme.Replicated now
                         && now.copies() < wanted.copies()
+                        && VolumeKind.of(volume).across() == null
+                        && !asked.contains(VolumeKind.of(volume))
                         && volume.members().stream().noneMatch(Member::isBehindFromTheStart)
                         // With a disk missing nobody can tell when the new members have everything.
                         && volume.members().stream().noneMatch(member -> DiskChoice.isGone(map, member)))
                 .sorted(Comparator.comparing(Volume::id))
-                .flatMap(volume -> widening.widen(volume, policy, next(volume, wanted)).stream())
+                .flatMap(volume -> widening.widen(volume, next(volume, wanted)).stream())
                 .toList();
     }
 
@@ -55,12 +62,12 @@ final class VolumeWidening {
         return next;
     }
 
-    private Optional<Volume> widen(Volume volume, String policy, ProtectionScheme.Replicated wanted) {
+    private Optional<Volume> widen(Volume volume, ProtectionScheme.Replicated wanted) {
         List<Member> members = new ArrayList<>(volume.members());
         while (members.size() < wanted.copies()) {
             List<DiskId> chosen = members.stream().map(Member::disk).toList();
             Optional<Disk> disk = choice.next(
-                    wanted.copies(),
+                    VolumeKind.of(wanted),
                     chosen,
                     candidate -> candidate.state() == Disk.State.HEALTHY
                             && !chosen.contains(candidate.id())
@@ -72,8 +79,7 @@ final class VolumeWidening {
             choice.count(disk.get().id(), members);
         }
         // New objects go only where the policy is kept already.
-        String name = wanted.equals(ProtectionScheme.parse(policy)) ? policy : wanted.toString();
-        return Optional.of(new Volume(volume.id(), volume.epoch(), name, wanted, volume.state(), members));
+        return Optional.of(new Volume(volume.id(), volume.epoch(), wanted.toString(), wanted, volume.state(), members));
     }
 
     private static boolean isPrevious(Volume volume, DiskId disk) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
@@ -13,6 +14,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
 import io.coffer.common.metadata.cluster.VolumeCommand;
@@ -213,6 +215,29 @@ final class ClusterBootstrapTest {
         Map<VolumeId, Volume> old = Map.copyOf(metadata.map().volumes());
         startAndCatchUp(disks(3), "replica-1");
         assertThat(metadata.map().volumes()).containsAllEntriesOf(old);
+    }
+
+    @Test
+    void aCodeGetsCodedVolumesAndCopiesAndLeavesOlderVolumesAlone() throws Exception {
+        startAndCatchUp(disks(1), "replica-1");
+        Map<VolumeId, Volume> old = Map.copyOf(metadata.map().volumes());
+        startAndCatchUp(disks(8), "ec-4+2");
+        assertThat(metadata.map().volumes()).containsAllEntriesOf(old);
+        assertThat(metadata.map().volumes().values().stream()
+                        .collect(Collectors.groupingBy(Volume::policy, Collectors.counting())))
+                .isEqualTo(Map.of("replica-1", 4L, "replica-3", 16L, "ec-4+2", 11L));
+    }
+
+    @Test
+    void codedVolumesWaitForTheClusterVersionThatKnowsThem() throws Exception {
+        metadata.tell(new ClusterCommand.InitializeCluster(CLUSTER));
+        startAndCatchUp(disks(6), "ec-4+2");
+        assertThat(metadata.map().volumes().values()).extracting(Volume::policy).containsOnly("replica-3");
+        for (int version = 2; version <= KnownVersions.ERASURE_CODES; version++) {
+            metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
+        }
+        new VolumeKeeper(cluster.calls(), cluster.groups, () -> List.of("ec-4+2"), true).run();
+        assertThat(metadata.map().volumes().values()).extracting(Volume::policy).containsOnly("replica-3", "ec-4+2");
     }
 
     @Test

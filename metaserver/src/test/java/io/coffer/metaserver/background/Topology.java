@@ -6,6 +6,7 @@ import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
@@ -93,7 +94,7 @@ final class Topology {
     }
 
     List<Volume> missing(int copies, int limit) {
-        return VolumePlan.missing(map(), "replica-" + copies, new ProtectionScheme.Replicated(copies), limit);
+        return VolumePlan.missing(map(), VolumeKind.of(new ProtectionScheme.Replicated(copies)), limit);
     }
 
     void set(int node, Node.State state) {

@@ -6,6 +6,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
@@ -31,7 +32,8 @@ final class VolumeWideningTest {
 
     private static List<Volume> widened(Volume volume, String policy) {
         return VolumeWidening.of(
-                ClusterMap.of(1, List.of(new Node(NODE, "site/rack/node", "")), DISKS, List.of(volume)), policy);
+                ClusterMap.of(1, List.of(new Node(NODE, "site/rack/node", "")), DISKS, List.of(volume)),
+                ProtectionPolicy.of(ProtectionScheme.parse(policy)));
     }
 
     private static List<Member> current(int count) {

@@ -1,0 +1,156 @@
+package io.coffer.common.cluster;
+
+import io.coffer.common.id.DiskId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What fails together: every disk's nested domains, from the locations of the nodes. Immutable. */
+public final class FailureDomains {
+    /** For each disk, the numbers of its domains from the widest level to the narrowest. */
+    private final Map<DiskId, int[]> domains = new HashMap<>();
+
+    /** The disks that volumes wait for rather than crowd together: all but those that an operator has given up. */
+    private final List<DiskId> expected = new ArrayList<>();
+
+    /** The disks that take members now, or will when their node is back from a short absence. */
+    private final List<Disk> serving = new ArrayList<>();
+
+    public FailureDomains(ClusterMap map) {
+        Map<String, Integer> numbers = new HashMap<>();
+        for (Disk disk : map.disks().values()) {
+            Node node = map.nodes().get(disk.node());
+            int[] path = new int[FailureDomain.values().length];
+            int index = 0;
+            for (FailureDomain level : FailureDomain.values()) {
+                String name =
+                        level == FailureDomain.DISK ? disk.id().toString() : node == null ? "" : name(level, node);
+                path[index++] = numbers.computeIfAbsent(level + ":" + name, _ -> numbers.size());
+            }
+            domains.put(disk.id(), path);
+            if (node == null) {
+                continue;
+            }
+            boolean isLost = node.state() == Node.State.LOST;
+            if (!(isLost && node.draining())) {
+                expected.add(disk.id());
+            }
+            if (!isLost && !node.draining() && disk.state() != Disk.State.FAILED) {
+                serving.add(disk);
+            }
+        }
+    }
+
+    /** The name of the domain of a level that a node is in, such as {@code site/rack}. A node counts as its own disk. */
+    public static String name(FailureDomain level, Node node) {
+        String[] parts = node.location().split("/", -1);
+        return switch (level) {
+            case SITE -> part(parts, 0);
+            case RACK -> name(FailureDomain.SITE, node) + '/' + part(parts, 1);
+            case HOST -> name(FailureDomain.RACK, node) + '/' + part(parts, 2);
+            case NODE, DISK -> name(FailureDomain.HOST, node) + '/' + node.id();
+        };
+    }
+
+    private static String part(String[] parts, int index) {
+        return index < parts.length ? parts[index] : "";
+    }
+
+    /** The disks that have not failed, on nodes that are neither lost nor being drained. */
+    public List<Disk> serving() {
+        return List.copyOf(serving);
+    }
+
+    /** A number that the disks of one domain share; negative for a disk that is not in the map. */
+    @SuppressWarnings("EnumOrdinal") // The levels are declared in their order.
+    public int domain(FailureDomain level, DiskId disk) {
+        int[] path = domains.get(disk);
+        return path == null ? -1 : path[level.ordinal()];
+    }
+
+    /** How many of the other disks are in a disk's domain of a level. */
+    public int neighbours(FailureDomain level, DiskId disk, Collection<DiskId> others) {
+        int domain = domain(level, disk);
+        int count = 0;
+        for (DiskId other : others) {
+            count += domain >= 0 && domain(level, other) == domain ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** How the members of a kind of volume are spread in this cluster. */
+    public Spread spread(VolumeKind kind) {
+        FailureDomain widest = FailureDomain.DISK;
+        for (FailureDomain level : FailureDomain.values()) {
+            if (room(level, mostTogether(kind, level), expected)
+                    >= kind.scheme().width()) {
+                widest = level;
+                break;
+            }
+        }
+        FailureDomain level = kind.across() == null ? widest : kind.across();
+        return new Spread(this, level, mostTogether(kind, level), widest);
+    }
+
+    /**
+     * The most members of a volume that one domain may have. A code must stay readable when the domain is lost. Copies that are told where to
+     * spread must keep their write quorum, if any loss leaves it; other copies each get a domain of their own.
+     */
+    private static int mostTogether(VolumeKind kind, FailureDomain level) {
+        if (level == FailureDomain.DISK) {
+            return 1;
+        }
+        return switch (kind.scheme()) {
+            case ProtectionScheme.ErasureCoded coded -> coded.parity();
+            case ProtectionScheme.Replicated copies ->
+                kind.across() == null ? 1 : Math.max(1, copies.width() - copies.writeQuorum());
+        };
+    }
+
+    /** How many members of one volume fit on some disks if a domain of the level takes at most so many. */
+    public int room(FailureDomain level, int most, Collection<DiskId> disks) {
+        return sizes(level, disks).stream()
+                .mapToInt(size -> Math.min(most, size))
+                .sum();
+    }
+
+    private Collection<Integer> sizes(FailureDomain level, Collection<DiskId> disks) {
+        Map<Integer, Integer> sizes = new HashMap<>();
+        disks.forEach(disk -> sizes.merge(domain(level, disk), 1, Integer::sum));
+        return sizes.values();
+    }
+
+    /** Says in words what the cluster lacks for volumes of a kind; empty if it lacks nothing. Only {@link #serving} disks count. */
+    public Optional<String> lacks(VolumeKind kind) {
+        List<DiskId> disks = serving.stream().map(Disk::id).toList();
+        Spread spread = spread(kind);
+        FailureDomain level = spread.level();
+        int width = kind.scheme().width();
+        int room = room(level, spread.most(), disks);
+        if (room >= width) {
+            return Optional.empty();
+        }
+        if (level == FailureDomain.DISK || kind.across() == null && disks.size() < width) {
+            return Optional.of(
+                    "%s needs %s; %s".formatted(kind.scheme(), count(width, FailureDomain.DISK), are(disks.size())));
+        }
+        int needed = Math.ceilDiv(width, spread.most());
+        int present = sizes(level, disks).size();
+        String needs = "%s across %ss needs %s".formatted(kind.scheme(), level, count(needed, level));
+        if (spread.most() > 1) {
+            needs += " with %d disks in all, counting at most %d in each".formatted(width, spread.most());
+        }
+        return Optional.of(needs + "; " + are(present) + (present < needed ? "" : ", with " + room + " such disks"));
+    }
+
+    private static String count(int count, FailureDomain level) {
+        return count + " " + level + (count == 1 ? "" : "s");
+    }
+
+    private static String are(int count) {
+        return count == 1 ? "there is 1" : "there are " + count;
+    }
+}

@@ -1,0 +1,82 @@
+package io.coffer.common.cluster;
+
+import io.coffer.common.id.DiskId;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * How the members of one kind of volume are spread in one cluster. It has a rule, which is that no domain of one level has more than so many
+ * members, and a preference among the placements that keep the rule. Immutable.
+ *
+ * <p>Domains are nested and the cost of a member only rises with its neighbours. Therefore a choice of one least crowded disk after the other
+ * never runs into a dead end and ends with the best placement, whichever disk it begins with (the placements are the bases of a laminar matroid).
+ */
+public final class Spread {
+    /** More than the members of any volume, so that one neighbour at a level outweighs all at the levels that matter less. */
+    private static final int LEVEL_WEIGHT = 64;
+
+    private final FailureDomains domains;
+    private final FailureDomain level;
+    private final int most;
+
+    /** The levels in the order in which it matters to spread over them. */
+    private final List<FailureDomain> priorities;
+
+    /** @param widest the widest level at which the cluster can bear the loss of a domain; wider ones matter least */
+    Spread(FailureDomains domains, FailureDomain level, int most, FailureDomain widest) {
+        this.domains = domains;
+        this.level = level;
+        this.most = most;
+        this.priorities = Stream.concat(
+                        Stream.of(FailureDomain.values()).filter(other -> other.compareTo(widest) >= 0),
+                        Stream.of(FailureDomain.values()).filter(other -> other.compareTo(widest) < 0))
+                .toList();
+    }
+
+    /** How many volumes of a cluster break the rule of their kind, because nodes were relocated or the cluster has grown. */
+    public static int misplacedVolumes(ClusterMap map) {
+        FailureDomains domains = new FailureDomains(map);
+        Map<VolumeKind, Spread> spreads = new HashMap<>();
+        return (int) map.volumes().values().stream()
+                .filter(volume -> !spreads.computeIfAbsent(VolumeKind.of(volume), domains::spread)
+                        .isKeptBy(volume.members().stream().map(Member::disk).toList()))
+                .count();
+    }
+
+    /** The level at which the rule holds. */
+    public FailureDomain level() {
+        return level;
+    }
+
+    /** The most members of a volume that one domain of that level may have. */
+    public int most() {
+        return most;
+    }
+
+    /** Whether the rule lets a disk join the other members of a volume. */
+    public boolean admits(DiskId disk, Collection<DiskId> others) {
+        return !others.contains(disk) && domains.neighbours(level, disk, others) < most;
+    }
+
+    /** Whether the members of a volume keep the rule. */
+    public boolean isKeptBy(Collection<DiskId> members) {
+        return members.stream().allMatch(disk -> domains.neighbours(level, disk, members) <= most);
+    }
+
+    /** Whether two disks are in one domain of the rule's level. */
+    public boolean together(DiskId one, DiskId other) {
+        return domains.neighbours(level, one, List.of(other)) > 0;
+    }
+
+    /** How close a disk is to the other members of a volume. Less is better; only the order of the values means something. */
+    public long crowding(DiskId disk, Collection<DiskId> others) {
+        long crowding = 0;
+        for (FailureDomain each : priorities) {
+            crowding = crowding * LEVEL_WEIGHT + domains.neighbours(each, disk, others);
+        }
+        return crowding;
+    }
+}
