@@ -3,14 +3,17 @@ package io.coffer.metaserver;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.InUseFrom;
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.VersionObstacles;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.metaserver.consensus.ConsensusGroup;
 import io.coffer.metaserver.query.NodeVersions;
@@ -32,6 +35,12 @@ final class VersionGate {
             case RaiseGroupVersion _ -> {
                 // Metaservers alone ask for it, and only for what the cluster has.
             }
+            // The fields of these two are as old as version 1, but earlier releases can't handle such values in them.
+            case BucketCommand.CreateBucket create
+            when !create.policy().isEmpty() -> requireReached(group.version(), KnownVersions.ERASURE_CODES);
+            case VolumeCommand.CreateVolume create
+            when create.volume().scheme() instanceof ProtectionScheme.ErasureCoded ->
+                requireReached(group.version(), KnownVersions.ERASURE_CODES);
             default -> {
                 int reached = group.version();
                 // Looking costs as much as encoding the command.

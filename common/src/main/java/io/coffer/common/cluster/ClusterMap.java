@@ -14,9 +14,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Nodes, disks, volumes and metadata groups at one revision of the system group. Immutable.
+ * Nodes, disks, volumes, metadata groups and protection policies at one revision of the system group. Immutable.
  *
  * @param removed nodes that were of the cluster and are none any more; no node is in both
+ * @param policies by name: those that operators have defined, and the built-in ones that a bucket or a default has named
  */
 public record ClusterMap(
         long revision,
@@ -24,7 +25,8 @@ public record ClusterMap(
         Map<DiskId, Disk> disks,
         Map<VolumeId, Volume> volumes,
         Map<GroupId, MetadataGroup> groups,
-        Map<NodeId, RemovedNode> removed) {
+        Map<NodeId, RemovedNode> removed,
+        Map<String, ProtectionPolicy> policies) {
     public static final ClusterMap EMPTY = new ClusterMap(0, Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
 
     public ClusterMap {
@@ -33,6 +35,18 @@ public record ClusterMap(
         volumes = OrderedMap.of(volumes);
         groups = OrderedMap.of(groups);
         removed = OrderedMap.of(removed);
+        policies = OrderedMap.of(policies);
+    }
+
+    /** A map without protection policies. */
+    public ClusterMap(
+            long revision,
+            Map<NodeId, Node> nodes,
+            Map<DiskId, Disk> disks,
+            Map<VolumeId, Volume> volumes,
+            Map<GroupId, MetadataGroup> groups,
+            Map<NodeId, RemovedNode> removed) {
+        this(revision, nodes, disks, volumes, groups, removed, Map.of());
     }
 
     /** A map without metadata groups. */
@@ -62,13 +76,22 @@ public record ClusterMap(
                 removed.stream().collect(Collectors.toMap(RemovedNode::id, Function.identity())));
     }
 
-    /** The protection policy of this name; empty if there is none. */
+    /** The same map with these policies in place of its own. */
+    public ClusterMap withPolicies(List<ProtectionPolicy> all) {
+        return new ClusterMap(
+                revision,
+                nodes,
+                disks,
+                volumes,
+                groups,
+                removed,
+                all.stream().collect(Collectors.toMap(ProtectionPolicy::name, Function.identity())));
+    }
+
+    /** The stored policy of this name, or the built-in one if the name is a scheme's text; empty if there is neither. */
     public Optional<ProtectionPolicy> policy(String name) {
-        try {
-            return Optional.of(ProtectionPolicy.of(ProtectionScheme.parse(name)));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
+        ProtectionPolicy stored = policies.get(name);
+        return stored != null ? Optional.of(stored) : ProtectionPolicy.builtIn(name);
     }
 
     /** Lists ascend by id, so that equal maps have equal bytes. */
@@ -90,16 +113,20 @@ public record ClusterMap(
         removed.values().stream()
                 .sorted(Comparator.comparing(node -> node.id().value()))
                 .forEach(node -> m.addGone(node.toMessage()));
+        policies.values().stream()
+                .sorted(Comparator.comparing(ProtectionPolicy::name))
+                .forEach(policy -> m.addPolicies(policy.toMessage()));
         return m.build();
     }
 
     public static ClusterMap fromMessage(ValueMessages.ClusterMap m) {
         return ClusterMap.of(
-                m.getRevision(),
-                Messages.map(m.getNodesList(), Node::fromMessage),
-                Messages.map(m.getDisksList(), Disk::fromMessage),
-                Messages.map(m.getVolumesList(), Volume::fromMessage),
-                Messages.map(m.getGroupsList(), MetadataGroup::fromMessage),
-                Messages.map(m.getGoneList(), RemovedNode::fromMessage));
+                        m.getRevision(),
+                        Messages.map(m.getNodesList(), Node::fromMessage),
+                        Messages.map(m.getDisksList(), Disk::fromMessage),
+                        Messages.map(m.getVolumesList(), Volume::fromMessage),
+                        Messages.map(m.getGroupsList(), MetadataGroup::fromMessage),
+                        Messages.map(m.getGoneList(), RemovedNode::fromMessage))
+                .withPolicies(Messages.map(m.getPoliciesList(), ProtectionPolicy::fromMessage));
     }
 }

@@ -21,7 +21,8 @@ public record ClusterMapDelta(
         Changes<DiskId, Disk> disks,
         Changes<VolumeId, Volume> volumes,
         Changes<GroupId, MetadataGroup> groups,
-        Changes<NodeId, RemovedNode> removed) {
+        Changes<NodeId, RemovedNode> removed,
+        Changes<String, ProtectionPolicy> policies) {
     public ClusterMapDelta {
         if (from < 0 || revision < from) {
             throw new IllegalArgumentException("from revision " + from + " to " + revision);
@@ -73,7 +74,8 @@ public record ClusterMapDelta(
                 new Changes<>(map.disks(), Set.of()),
                 new Changes<>(map.volumes(), Set.of()),
                 new Changes<>(map.groups(), Set.of()),
-                new Changes<>(map.removed(), Set.of()));
+                new Changes<>(map.removed(), Set.of()),
+                new Changes<>(map.policies(), Set.of()));
     }
 
     public boolean isFull() {
@@ -82,7 +84,12 @@ public record ClusterMapDelta(
 
     /** Whether it has no entries: nothing has changed. */
     public boolean isEmpty() {
-        return nodes.isEmpty() && disks.isEmpty() && volumes.isEmpty() && groups.isEmpty() && removed.isEmpty();
+        return nodes.isEmpty()
+                && disks.isEmpty()
+                && volumes.isEmpty()
+                && groups.isEmpty()
+                && removed.isEmpty()
+                && policies.isEmpty();
     }
 
     /**
@@ -101,7 +108,8 @@ public record ClusterMapDelta(
                 disks.applyTo(before.disks()),
                 volumes.applyTo(before.volumes()),
                 groups.applyTo(before.groups()),
-                removed.applyTo(before.removed()));
+                removed.applyTo(before.removed()),
+                policies.applyTo(before.policies()));
     }
 
     /** This change and the one after it as one: cheaper to apply to a large map than one after the other. */
@@ -119,6 +127,7 @@ public record ClusterMapDelta(
                 disks.then(next.disks),
                 volumes.then(next.volumes),
                 groups.then(next.groups),
-                removed.then(next.removed));
+                removed.then(next.removed),
+                policies.then(next.policies));
     }
 }

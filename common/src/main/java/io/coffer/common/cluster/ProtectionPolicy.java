@@ -1,9 +1,14 @@
 package io.coffer.common.cluster;
 
 import io.coffer.common.checksum.BlockChecksums;
+import io.coffer.proto.metadata.ValueMessages;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +19,30 @@ import org.jspecify.annotations.Nullable;
  * @param across null for the widest failure domains of which the cluster has enough
  */
 public record ProtectionPolicy(
-        String name, ProtectionScheme large, ProtectionScheme small, long smallBelow, @Nullable FailureDomain across) {
+        String name,
+        ProtectionScheme large,
+        ProtectionScheme small,
+        long smallBelow,
+        @Nullable FailureDomain across) {
+    private static final Map<String, ProtectionPolicy> BUILT_IN = allBuiltIn();
+
+    private static Map<String, ProtectionPolicy> allBuiltIn() {
+        List<ProtectionScheme> schemes = new ArrayList<>();
+        for (int copies = 1; copies <= ProtectionScheme.MAX_COPIES; copies++) {
+            schemes.add(new ProtectionScheme.Replicated(copies));
+        }
+        for (int data = ProtectionScheme.MIN_DATA; data <= ProtectionScheme.MAX_DATA; data++) {
+            for (int parity = 1; parity <= ProtectionScheme.MAX_PARITY; parity++) {
+                schemes.add(new ProtectionScheme.ErasureCoded(data, parity));
+            }
+        }
+        return schemes.stream().collect(Collectors.toUnmodifiableMap(Object::toString, ProtectionPolicy::of));
+    }
+
+    /** The policy whose name is exactly the text of a scheme; empty for any other name. */
+    public static Optional<ProtectionPolicy> builtIn(String name) {
+        return Optional.ofNullable(BUILT_IN.get(name));
+    }
 
     /** The policy that every cluster has under the name of a scheme, such as {@code replica-3} or {@code ec-4+2}. */
     public static ProtectionPolicy of(ProtectionScheme scheme) {
@@ -55,5 +83,29 @@ public record ProtectionPolicy(
             standInFor(kindFor(length)).ifPresent(kinds::add);
         }
         return kinds;
+    }
+
+    /** Whether it is the policy that a scheme's text stands for, and not one that an operator has defined. */
+    public boolean isBuiltIn() {
+        return BUILT_IN.containsKey(name);
+    }
+
+    public ValueMessages.ProtectionPolicy toMessage() {
+        return ValueMessages.ProtectionPolicy.newBuilder()
+                .setName(name)
+                .setLarge(large.toMessage())
+                .setSmall(small.toMessage())
+                .setSmallBelow(smallBelow)
+                .setAcross(across == null ? "" : across.toString())
+                .build();
+    }
+
+    public static ProtectionPolicy fromMessage(ValueMessages.ProtectionPolicy m) {
+        return new ProtectionPolicy(
+                m.getName(),
+                ProtectionScheme.fromMessage(m.getLarge()),
+                ProtectionScheme.fromMessage(m.getSmall()),
+                m.getSmallBelow(),
+                m.getAcross().isEmpty() ? null : FailureDomain.parse(m.getAcross()));
     }
 }

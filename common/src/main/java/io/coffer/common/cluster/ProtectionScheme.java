@@ -1,10 +1,17 @@
 package io.coffer.common.cluster;
 
 import io.coffer.proto.metadata.ValueMessages;
+import java.util.Locale;
 
 /** How an extent becomes chunks: {@code copies} whole copies, or {@code data + parity} coded pieces. */
 public sealed interface ProtectionScheme {
     int MAX_COPIES = 5;
+
+    /** The bounds of the codes that an operator can choose. The disk format could hold wider ones. */
+    int MIN_DATA = 2;
+
+    int MAX_DATA = 20;
+    int MAX_PARITY = 6;
 
     /** The number of members of a volume of this scheme. */
     int width();
@@ -84,25 +91,46 @@ public sealed interface ProtectionScheme {
     }
 
     /**
-     * Parses {@code replica-N} or {@code ec-K+M}.
+     * Parses {@code replica-N} or {@code ec-K+M}, in any letter case and with spaces around the parts.
      *
-     * @throws IllegalArgumentException if the text is neither
+     * @throws IllegalArgumentException if the text is neither, or if a number is out of range
      */
     static ProtectionScheme parse(String text) {
-        try {
-            if (text.startsWith("replica-")) {
-                return new Replicated(Integer.parseInt(text.substring("replica-".length())));
-            }
-            int plus = text.indexOf('+');
-            if (text.startsWith("ec-") && plus > 0) {
-                return new ErasureCoded(
-                        Integer.parseInt(text.substring("ec-".length(), plus)),
-                        Integer.parseInt(text.substring(plus + 1)));
-            }
-        } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("not a protection scheme: " + text, e);
+        String plain = text.strip().toLowerCase(Locale.ROOT).replaceAll("\\s*([-+])\\s*", "$1");
+        if (plain.matches("replica-\\d{1,9}")) {
+            int copies = Integer.parseInt(plain.substring("replica-".length()));
+            return new Replicated(within(copies, 1, MAX_COPIES, plain, "copies"));
         }
-        throw new IllegalArgumentException("not a protection scheme: " + text);
+        if (plain.matches("ec-\\d{1,9}\\+\\d{1,9}")) {
+            int plus = plain.indexOf('+');
+            int data = Integer.parseInt(plain.substring("ec-".length(), plus));
+            int parity = Integer.parseInt(plain.substring(plus + 1));
+            return new ErasureCoded(
+                    within(data, MIN_DATA, MAX_DATA, plain, "data chunks"),
+                    within(parity, 1, MAX_PARITY, plain, "parity chunks"));
+        }
+        throw new IllegalArgumentException(
+                "'" + text + "' is not a protection scheme: write replica-N or ec-K+M, such as replica-3 or ec-4+2");
+    }
+
+    private static int within(int number, int least, int most, String scheme, String what) {
+        if (number < least || number > most) {
+            throw new IllegalArgumentException(
+                    "%s is not possible: a scheme has %d to %d %s".formatted(scheme, least, most, what));
+        }
+        return number;
+    }
+
+    /** The scheme that a new store gets if its configuration names none. */
+    static ProtectionScheme automatic(int disks) {
+        // With two disks more than the code is wide, two lost disks can be rebuilt at once.
+        ErasureCoded coded = new ErasureCoded(4, 2);
+        return disks >= coded.width() + coded.losses() ? coded : automaticCopies(disks);
+    }
+
+    /** A copy on each of up to three disks. */
+    static Replicated automaticCopies(int disks) {
+        return new Replicated(Math.clamp(disks, 1, 3));
     }
 
     default ValueMessages.Scheme toMessage() {

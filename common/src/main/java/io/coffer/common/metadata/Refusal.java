@@ -62,6 +62,12 @@ public enum Refusal {
     VERSION_TOO_LOW,
     /** The condition of a completion holds only because the object was deleted after the upload began. */
     DELETED_MEANWHILE,
+    /** There is no protection policy of that name. */
+    NO_SUCH_POLICY,
+    /** A protection policy of that name has another definition. */
+    POLICY_EXISTS,
+    /** A bucket or a default still names the protection policy. */
+    POLICY_IN_USE,
     /** The disk that holds the metadata is nearly full. */
     NO_SPACE;
 

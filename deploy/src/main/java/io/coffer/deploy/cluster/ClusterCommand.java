@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -86,9 +87,10 @@ public final class ClusterCommand implements Callable<Integer> {
                     int s3Port,
             @Option(
                             names = "--protection",
-                            paramLabel = "POLICY",
+                            paramLabel = "SCHEME",
                             defaultValue = "",
-                            description = "replica-1 to replica-5. Default: a copy on each of up to three dataservers")
+                            description =
+                                    "Of a new cluster: replica-N or ec-K+M. Default: a copy on each of up to three dataservers, ec-4+2 from eight")
                     String protection) {
         for (int count : List.of(metaservers, dataservers, gateways)) {
             if (count < 1 || count > MAX_PROCESSES) {
@@ -99,13 +101,28 @@ public final class ClusterCommand implements Callable<Integer> {
         if (s3Port < 1 || s3Port + 2 * gateways - 1 > MAX_PORT) {
             throw new ParameterException(spec.commandLine(), s3Port + " leaves no ports for the gateways");
         }
-        String policy = protection.isEmpty() ? "replica-" + Math.min(3, dataservers) : protection;
-        try {
-            ProtectionScheme.parse(policy);
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+        Optional<ClusterLayout> existing;
+        try (LocalCluster cluster = LocalCluster.look(dir, "")) {
+            existing = cluster.existing();
+        } catch (IOException | StartException e) {
+            return failed(String.valueOf(e.getMessage()));
         }
+        int disks =
+                existing.map(layout -> layout.of(Node.Role.DATASERVER).size()).orElse(dataservers);
+        ProtectionScheme scheme = scheme(protection, disks);
+        if (existing.isEmpty() && scheme.width() > dataservers) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "%s takes %d dataservers, not %d: ask for more with --dataservers, or choose a narrower scheme"
+                            .formatted(scheme, scheme.width(), dataservers));
+        }
+        String policy = scheme.toString();
         return with(cluster -> {
+            if (existing.isEmpty()) {
+                out().println("protection: " + policy + " on " + dataservers
+                        + (dataservers == 1 ? " dataserver" : " dataservers"));
+                out().flush();
+            }
             LocalCluster.Started started = cluster.start(
                     new ClusterLayout.Size(metaservers, dataservers, gateways, s3Port), policy, System.getenv());
             RootCredentials root = started.root();
@@ -118,6 +135,15 @@ public final class ClusterCommand implements Callable<Integer> {
                 out().println(node + " stays stopped: it was removed from the cluster");
             }
         });
+    }
+
+    /** The scheme that was asked for, or the one that suits so many dataservers. */
+    private ProtectionScheme scheme(String asked, int dataservers) {
+        try {
+            return asked.isBlank() ? ProtectionScheme.automatic(dataservers) : ProtectionScheme.parse(asked);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+        }
     }
 
     @Command(

@@ -82,6 +82,11 @@ final class LocalCluster implements AutoCloseable {
         lock.close();
     }
 
+    /** The processes of the cluster in the directory; empty if none was founded there. */
+    Optional<ClusterLayout> existing() throws IOException, StartException {
+        return ClusterLayout.read(directory);
+    }
+
     /** A process and what it does. */
     record Line(ClusterNode node, Optional<Long> pid, NodeProcess.State state) {}
 

@@ -10,6 +10,7 @@ import io.coffer.common.metadata.remote.HeartbeatSender;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
+import io.coffer.deploy.server.DefaultPolicy;
 import io.coffer.deploy.server.Endpoints;
 import io.coffer.deploy.server.Metrics;
 import io.coffer.deploy.server.StartException;

@@ -53,7 +53,7 @@ public record MetaserverConfig(
     /**
      * What a cluster is founded with; without effect afterwards.
      *
-     * @param protection the default protection policy
+     * @param protection the scheme of buckets that have no protection policy of their own
      * @param bucketGroups Raft groups that share the buckets
      */
     public record Founding(String protection, int bucketGroups) {
@@ -64,9 +64,7 @@ public record MetaserverConfig(
         }
 
         public Founding {
-            if (!(ProtectionScheme.parse(protection) instanceof ProtectionScheme.Replicated)) {
-                throw new IllegalArgumentException("protection must be replica-1 to replica-5");
-            }
+            protection = ProtectionScheme.parse(protection).toString();
             if (bucketGroups < 1 || bucketGroups > MAX_BUCKET_GROUPS) {
                 throw new IllegalArgumentException("bucket-groups must be 1 to " + MAX_BUCKET_GROUPS);
             }

@@ -24,6 +24,7 @@ import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.backup.BackupSource;
 import io.coffer.deploy.backup.BackupWorker;
 import io.coffer.deploy.server.CofferServer;
+import io.coffer.deploy.server.DefaultPolicy;
 import io.coffer.deploy.server.Endpoints;
 import io.coffer.deploy.server.Metrics;
 import io.coffer.deploy.server.RootCredentials;

@@ -3,7 +3,6 @@ package io.coffer.deploy.server;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.io.BufferPool;
@@ -79,9 +78,6 @@ public final class CofferServer implements AutoCloseable {
     /** What is copied to a disk that was replaced or was away; disks of one host share their time with requests. */
     private static final long REPAIR_BYTES_PER_SECOND = 64L << 20;
 
-    /** Copies that are made when the configuration names no policy and there are enough disks. */
-    private static final int DEFAULT_COPIES = 3;
-
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final ServerConfig config;
     private final Endpoints endpoints;
@@ -143,9 +139,19 @@ public final class CofferServer implements AutoCloseable {
             DataServer data = open(openDisks(disks, shared, identity, repairs, secure));
             ChunkStores stores =
                     node -> node.equals(identity.node()) ? Optional.of(data.chunkStore()) : Optional.empty();
-            String policy = policy();
+            StoreProtection protection = new StoreProtection(
+                    meta.client(),
+                    config.storage().protection(),
+                    config.directories().size(),
+                    directories.isNew());
+            String policy = protection.scheme().toString();
             ClusterBootstrap.Ready ready = new ClusterBootstrap(meta.client(), WallClock.SYSTEM, secure)
                     .run(identity.cluster(), node(identity), data.disks(), policy);
+            protection.note();
+            LOG.info(
+                    "{}",
+                    StoreProtection.describe(
+                            protection.scheme(), config.directories().size()));
 
             BufferPool buffers = BufferPool.ofTotalBytes(
                     BufferPool.DEFAULT_BUFFER_BYTES, config.memory().buffers().bytes());
@@ -323,12 +329,8 @@ public final class CofferServer implements AutoCloseable {
     /** Finds out, before a store is founded, what would keep it from serving. */
     private void requirePossible(Map<String, String> environment, SecureRandom random) throws StartException {
         RegionName.require(config.s3().region());
-        int wanted = ProtectionScheme.parse(policy()).width();
-        int given = config.directories().size();
-        if (wanted > given) {
-            throw new StartException("storage.protection is " + policy() + ", which takes " + wanted
-                    + " directories on different disks; there " + (given == 1 ? "is 1" : "are " + given));
-        }
+        StoreProtection.ofNewStore(
+                config.storage().protection(), config.directories().size());
         RootCredentials.given(environment);
         EncryptionRoots.given(config.encryption(), random);
         Endpoints.requireUsable(config.tls());
@@ -464,14 +466,6 @@ public final class CofferServer implements AutoCloseable {
             throw new StartException("no disk can be used: " + reason);
         }
         return data;
-    }
-
-    private String policy() {
-        String configured = config.storage().protection();
-        if (configured.isEmpty()) {
-            return "replica-" + Math.min(DEFAULT_COPIES, config.directories().size());
-        }
-        return configured;
     }
 
     private Gateway.Settings gatewaySettings(String policy) {

@@ -237,7 +237,7 @@ public record ServerConfig(
     /**
      * Where object data goes.
      *
-     * @param protection {@code replica-1} to {@code replica-5}; empty for one copy on each of up to three disks
+     * @param protection a scheme such as {@code replica-3} or {@code ec-4+2}; empty to go by the number of disks
      * @param inlineLimit bodies up to this are kept in metadata
      * @param scrubPeriod in which everything is read once
      * @param crossCheckPeriod in which the copies on different disks are compared for completeness once
@@ -253,9 +253,9 @@ public record ServerConfig(
             if (inlineLimit.compareTo(MAX_INLINE_LIMIT) > 0) {
                 throw new IllegalArgumentException("inline-limit must be at most " + MAX_INLINE_LIMIT);
             }
-            if (!protection.isEmpty() && !(ProtectionScheme.parse(protection) instanceof ProtectionScheme.Replicated)) {
-                throw new IllegalArgumentException("protection must be replica-1 to replica-5");
-            }
+            protection = protection.isBlank()
+                    ? ""
+                    : ProtectionScheme.parse(protection).toString();
         }
     }
 

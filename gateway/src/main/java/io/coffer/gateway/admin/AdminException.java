@@ -27,6 +27,10 @@ final class AdminException extends Exception {
         return new AdminException(404, "NoSuchAccessKey", "there is no access key '" + accessKey + "'");
     }
 
+    static AdminException noSuchPolicy(String name) {
+        return new AdminException(404, "NoSuchPolicy", "there is no protection policy '" + name + "'");
+    }
+
     /** @param names of the buckets; empty where they aren't known */
     static AdminException ownsBuckets(String names) {
         return new AdminException(
@@ -51,6 +55,15 @@ final class AdminException extends Exception {
             case NO_SUCH_BUCKET -> new AdminException(404, "NoSuchBucket", "there is no such bucket");
             case NO_SUCH_VOLUME -> new AdminException(404, "NoSuchVolume", "there is no such volume");
             case NO_SUCH_DOCUMENT -> new AdminException(404, "NoSuchDocument", "there is nothing to be deleted");
+            case NO_SUCH_POLICY -> noSuchPolicy(refused.detail());
+            case POLICY_EXISTS ->
+                new AdminException(
+                        409,
+                        "PolicyExists",
+                        "the protection policy '" + refused.detail()
+                                + "' has another definition, and a policy never changes: choose another name");
+            case POLICY_IN_USE ->
+                new AdminException(409, "PolicyInUse", "the protection policy is in use: " + refused.detail());
             case INVALID_TOKEN -> new AdminException(404, "NoSuchToken", "there is no such token");
             case NODE_REMOVED -> new AdminException(409, "NodeRemoved", "the node was removed from the cluster");
             case NO_SPACE ->

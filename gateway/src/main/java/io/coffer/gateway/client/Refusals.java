@@ -48,7 +48,12 @@ public final class Refusals {
                 new RequestException(RequestError.SERVICE_UNAVAILABLE);
             case INVALID_BUCKET_STATE -> new RequestException(RequestError.INVALID_BUCKET_STATE);
             case INVALID_ARGUMENT -> new RequestException(RequestError.INVALID_ARGUMENT, refused.detail());
+            case NO_SUCH_POLICY ->
+                new RequestException(
+                        RequestError.INVALID_ARGUMENT, "There is no protection policy " + refused.detail() + ".");
             case ACCOUNT_EXISTS,
+                    POLICY_EXISTS,
+                    POLICY_IN_USE,
                     ACCOUNT_NOT_EMPTY,
                     ACCESS_KEY_EXISTS,
                     NO_SUCH_DISK,

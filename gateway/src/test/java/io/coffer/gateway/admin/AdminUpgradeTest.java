@@ -52,7 +52,7 @@ final class AdminUpgradeTest extends AdminFixture {
         cluster(node(4, Node.Role.DATASERVER, Node.State.UP), KnownVersions.UNTOLD);
         JsonNode status = ok("GET", "/v1/upgrade", "");
         assertThat(status.get("version").asInt()).isEqualTo(1);
-        assertThat(status.get("newest").asInt()).isEqualTo(2);
+        assertThat(status.get("newest").asInt()).isEqualTo(KnownVersions.OWN.newest());
         assertThat(status.get("finished").asBoolean()).isFalse();
         assertThat(texts(status.get("waitsFor"))).containsExactly("dataserver n4 knows version 1 alone");
         assertThat(status.get("nodes")).hasSize(4);

@@ -74,6 +74,9 @@ public final class Limits {
      */
     public static final Duration DISK_REPORT_MARGIN = Duration.ofHours(1);
 
+    /** Protection policies that operators have defined. Each is in every cluster map, and may need volumes of its own. */
+    public static final int MAX_POLICIES = 100;
+
     /** Join tokens that exist at one time. */
     public static final int MAX_TOKENS = 1000;
 

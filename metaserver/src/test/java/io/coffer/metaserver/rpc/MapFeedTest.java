@@ -24,6 +24,7 @@ final class MapFeedTest {
                 Changes.none(),
                 Changes.none(),
                 Changes.none(),
+                Changes.none(),
                 Changes.none());
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param name as its creator spelled it
  * @param region where the creator asked for it; {@code us-east-1} when nothing was asked
- * @param policy the protection policy of its new extents; empty for the cluster's default
+ * @param policy the name of its protection policy; empty for the policy that the store is configured with
  * @param partitions in key order; together they cover every key exactly once
  */
 public record Bucket(
@@ -52,6 +52,10 @@ public record Bucket(
 
     public Versioning versioning() {
         return settings.partition().versioning();
+    }
+
+    public Bucket withPolicy(String newPolicy) {
+        return new Bucket(id, name, owner, region, createdMillis, state, newPolicy, partitions, settings);
     }
 
     public Bucket withState(State newState) {

@@ -20,6 +20,7 @@ public sealed interface BucketCommand<R extends Reply> extends SystemGroupComman
      * the same owner is answered again, so that an interrupted creation can be finished. BUCKET_OWNED_BY_YOU, BUCKET_EXISTS.
      *
      * @param foldedName the form in which names must be unique
+     * @param policy the name of its protection policy, or empty for the default of its owner or of the cluster; NO_SUCH_POLICY
      * @param settings those it begins with; it has no documents yet
      */
     record CreateBucket(

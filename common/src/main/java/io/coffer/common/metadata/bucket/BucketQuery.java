@@ -73,4 +73,12 @@ public sealed interface BucketQuery<R extends Reply> extends SystemGroupQuery<R>
             envelope.getListPurgesBuilder();
         }
     }
+
+    /** Only a cluster that has reached version 3 is sure to understand it. */
+    record GetDefaultPolicies() implements BucketQuery<DefaultPoliciesReply> {
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getGetDefaultPoliciesBuilder();
+        }
+    }
 }

@@ -5,6 +5,7 @@ import io.coffer.common.cluster.ClusterMapDelta.Changes;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.codec.IdCodec;
@@ -37,10 +38,12 @@ public final class MapUpdates {
         out.addAll(delta.volumes().changed().values(), (m, volume) -> m.addVolumes(volume.toMessage()));
         out.addAll(delta.groups().changed().values(), (m, group) -> m.addGroups(group.toMessage()));
         out.addAll(delta.removed().changed().values(), (m, node) -> m.addGone(node.toMessage()));
+        out.addAll(delta.policies().changed().values(), (m, policy) -> m.addPolicies(policy.toMessage()));
         out.addAll(delta.nodes().removed(), (m, node) -> m.addRemovedNodes(IdCodec.encode(node)));
         out.addAll(delta.disks().removed(), (m, disk) -> m.addRemovedDisks(IdCodec.encode(disk)));
         out.addAll(delta.volumes().removed(), (m, volume) -> m.addRemovedVolumes(volume.value()));
         out.addAll(delta.groups().removed(), (m, group) -> m.addRemovedGroups(group.value()));
+        out.addAll(delta.policies().removed(), MapUpdate.Builder::addRemovedPolicies);
         return out.end();
     }
 
@@ -115,7 +118,11 @@ public final class MapUpdates {
                 gather(
                         part -> Messages.map(part.getGoneList(), RemovedNode::fromMessage),
                         RemovedNode::id,
-                        part -> List.of()));
+                        part -> List.of()),
+                gather(
+                        part -> Messages.map(part.getPoliciesList(), ProtectionPolicy::fromMessage),
+                        ProtectionPolicy::name,
+                        MapUpdate::getRemovedPoliciesList));
         parts.clear();
         return Optional.of(delta);
     }

@@ -16,8 +16,10 @@ import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.BucketReply;
 import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.common.metadata.bucket.DefaultPoliciesReply;
 import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.ProtectionCommand;
 import io.coffer.common.metadata.bucket.PurgesReply;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.cluster.BehindReply;
@@ -117,6 +119,9 @@ public final class MetadataCodec {
             case REMOVE_DISK -> NodeCommand.RemoveDisk.fromMessage(m.getRemoveDisk());
             case SET_GROUP -> NodeCommand.SetGroup.fromMessage(m.getSetGroup());
             case SET_GROUP_BEHIND -> NodeCommand.SetGroupBehind.fromMessage(m.getSetGroupBehind());
+            case CREATE_POLICY -> ProtectionCommand.CreatePolicy.fromMessage(m.getCreatePolicy());
+            case DELETE_POLICY -> ProtectionCommand.DeletePolicy.fromMessage(m.getDeletePolicy());
+            case SET_DEFAULT_POLICY -> ProtectionCommand.SetDefaultPolicy.fromMessage(m.getSetDefaultPolicy());
             case CREATE_VOLUME -> VolumeCommand.CreateVolume.fromMessage(m.getCreateVolume());
             case UPDATE_VOLUME -> VolumeCommand.UpdateVolume.fromMessage(m.getUpdateVolume());
             case MARK_BEHIND -> VolumeCommand.MarkBehind.fromMessage(m.getMarkBehind());
@@ -160,6 +165,7 @@ public final class MetadataCodec {
             case LIST_PURGES -> new BucketQuery.ListPurges();
             case GET_USAGE -> GetUsage.fromMessage(m.getGetUsage());
             case GET_CLUSTER_MAP -> new ClusterQuery.GetClusterMap();
+            case GET_DEFAULT_POLICIES -> new BucketQuery.GetDefaultPolicies();
             case GET_MEMBER_MARKS -> ClusterQuery.GetMemberMarks.fromMessage(m.getGetMemberMarks());
             case LIST_TOKENS -> new ClusterQuery.ListTokens();
             case GET_DOCUMENT -> ClusterQuery.GetDocument.fromMessage(m.getGetDocument());
@@ -202,6 +208,7 @@ public final class MetadataCodec {
             case CLUSTER_MAP -> ClusterMapReply.fromMessage(m.getClusterMap());
             case CLUSTER_ID -> ClusterIdReply.fromMessage(m.getClusterId());
             case VOLUME -> VolumeReply.fromMessage(m.getVolume());
+            case DEFAULT_POLICIES -> DefaultPoliciesReply.fromMessage(m.getDefaultPolicies());
             case MARKS -> MarksReply.fromMessage(m.getMarks());
             case BEHIND -> BehindReply.fromMessage(m.getBehind());
             case TOKENS -> TokensReply.fromMessage(m.getTokens());

@@ -4,6 +4,7 @@ import com.google.common.reflect.ClassPath;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.AccountId;
@@ -119,12 +120,13 @@ public final class RandomRecords {
         }
         if (type == ClusterMap.class) {
             return ClusterMap.of(
-                    random.nextLong(100),
-                    List.of(instance(Node.class)),
-                    List.of(instance(Disk.class), instance(Disk.class)),
-                    List.of(instance(Volume.class)),
-                    List.of(),
-                    List.of(instance(RemovedNode.class)));
+                            random.nextLong(100),
+                            List.of(instance(Node.class)),
+                            List.of(instance(Disk.class), instance(Disk.class)),
+                            List.of(instance(Volume.class)),
+                            List.of(),
+                            List.of(instance(RemovedNode.class)))
+                    .withPolicies(List.of(instance(ProtectionPolicy.class)));
         }
         if (type.isEnum()) {
             return type.getEnumConstants()[random.nextInt(type.getEnumConstants().length)];

@@ -27,6 +27,7 @@ public final class BucketQueries {
 
     public static Reply answer(Reader reader, BucketQuery<?> query) throws RefusedException {
         return switch (query) {
+            case BucketQuery.GetDefaultPolicies() -> ProtectionRules.defaults(reader);
             case BucketQuery.GetBucket q -> bucket(reader, q);
             case BucketQuery.ListBuckets q -> buckets(reader, q);
             case BucketQuery.ListPurges() -> purges(reader);

@@ -53,9 +53,10 @@ public final class BucketRules {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "a bucket needs a name");
         }
         StoredAccount owner = AccountRules.require(tx, c.owner());
+        String policy = ProtectionRules.choose(tx, owner, c.policy());
         StoredBucket existing = tx.get(BucketRows.BUCKETS, BucketRows.bucketByName(c.foldedName()));
         if (existing != null) {
-            return createAgain(tx, existing, c);
+            return createAgain(tx, existing, c, policy);
         }
         if (owner.buckets() >= Limits.MAX_BUCKETS_PER_ACCOUNT) {
             throw new RefusedException(Refusal.TOO_MANY_BUCKETS);
@@ -69,7 +70,7 @@ public final class BucketRules {
                 c.region(),
                 stamp.nowMillis(),
                 Bucket.State.CREATING,
-                c.policy(),
+                policy,
                 List.of(new Partition(ids.partition(), "", "", groupOf(tx, ids.bucket()), 1)),
                 c.settings().asFirst());
         put(tx, new StoredBucket(bucket, c.foldedName()));
@@ -79,8 +80,9 @@ public final class BucketRules {
         return new BucketReply(bucket);
     }
 
-    /** A creation that was interrupted goes on, with the settings that this one asks for: its partitions may have others. */
-    private static Reply createAgain(Transaction tx, StoredBucket existing, CreateBucket c) throws RefusedException {
+    /** A creation that was interrupted goes on, with the policy and the settings that this one asks for: its partitions may have other settings. */
+    private static Reply createAgain(Transaction tx, StoredBucket existing, CreateBucket c, String policy)
+            throws RefusedException {
         Bucket bucket = existing.bucket();
         if (!bucket.owner().equals(c.owner())) {
             throw new RefusedException(Refusal.BUCKET_EXISTS);
@@ -88,12 +90,14 @@ public final class BucketRules {
         if (bucket.state() != Bucket.State.CREATING || !bucket.name().equals(c.name())) {
             throw new RefusedException(Refusal.BUCKET_OWNED_BY_YOU);
         }
-        if (bucket.settings().sameAs(c.settings())) {
-            return new BucketReply(bucket);
+        Bucket changed = bucket.withPolicy(policy);
+        if (!bucket.settings().sameAs(c.settings())) {
+            changed = changed.withSettings(c.settings().after(bucket.settings()));
         }
-        StoredBucket changed = existing.withSettings(c.settings().after(bucket.settings()));
-        put(tx, changed);
-        return new BucketReply(changed.bucket());
+        if (!changed.equals(bucket)) {
+            put(tx, new StoredBucket(changed, existing.foldedName()));
+        }
+        return new BucketReply(changed);
     }
 
     /** Buckets take the groups by turns. */

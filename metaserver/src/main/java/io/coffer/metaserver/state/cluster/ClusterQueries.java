@@ -55,12 +55,13 @@ public final class ClusterQueries {
         ClusterMap map = clusterMap;
         if (map.revision() != stored) {
             map = ClusterMap.of(
-                    stored,
-                    reader.all(ClusterRows.NODES, Keys.letter('n')),
-                    reader.all(ClusterRows.DISKS, Keys.letter('d')),
-                    reader.all(ClusterRows.VOLUMES, Keys.letter('v')),
-                    reader.all(ClusterRows.GROUPS, Keys.letter('g')),
-                    reader.all(ClusterRows.REMOVED_NODES, Keys.letter('o')));
+                            stored,
+                            reader.all(ClusterRows.NODES, Keys.letter('n')),
+                            reader.all(ClusterRows.DISKS, Keys.letter('d')),
+                            reader.all(ClusterRows.VOLUMES, Keys.letter('v')),
+                            reader.all(ClusterRows.GROUPS, Keys.letter('g')),
+                            reader.all(ClusterRows.REMOVED_NODES, Keys.letter('o')))
+                    .withPolicies(reader.all(ClusterRows.POLICIES, Keys.letter('p')));
             clusterMap = map;
         }
         return new ClusterMapReply(map);

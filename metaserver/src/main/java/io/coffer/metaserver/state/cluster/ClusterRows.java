@@ -3,6 +3,7 @@ package io.coffer.metaserver.state.cluster;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.codec.IdCodec;
@@ -20,6 +21,7 @@ import io.coffer.metaserver.store.Table;
 import io.coffer.proto.metadata.RowMessages;
 import io.coffer.proto.metadata.ValueMessages;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /** The tables and row keys of the cluster map, the join tokens and the cluster's named values. Tables that share a column family begin with different letters. See {@code docs/formats/metadata-rows.md}. */
@@ -43,6 +45,17 @@ public final class ClusterRows {
             Family.CLUSTER, ValueMessages.MetadataGroup.parser(), MetadataGroup::toMessage, MetadataGroup::fromMessage);
     public static final Table<RemovedNode> REMOVED_NODES = Table.ofMessages(
             Family.CLUSTER, ValueMessages.RemovedNode.parser(), RemovedNode::toMessage, RemovedNode::fromMessage);
+
+    public static final Table<ProtectionPolicy> POLICIES = Table.ofMessages(
+            Family.CLUSTER,
+            ValueMessages.ProtectionPolicy.parser(),
+            ProtectionPolicy::toMessage,
+            ProtectionPolicy::fromMessage);
+
+    /** The name of the policy that new buckets get if their account has no default. The row is absent while none is set. */
+    public static final Table<String> DEFAULT_POLICY = new Table<>(Family.META, ScalarRows.TEXT);
+
+    public static final byte[] DEFAULT_POLICY_ROW = Keys.utf8("default-policy");
 
     /** How often writes have passed a member of a volume by. */
     public static final Table<Long> MEMBER_MARKS = new Table<>(Family.CLUSTER, ScalarRows.NUMBER);
@@ -80,6 +93,15 @@ public final class ClusterRows {
                 .put((byte) 'g')
                 .putInt(group.value())
                 .array();
+    }
+
+    public static byte[] policy(String name) {
+        return Keys.utf8("p" + name);
+    }
+
+    /** The policy's name in a row's key that {@link #policy} made. */
+    public static String policyOf(byte[] row) {
+        return new String(row, 1, row.length - 1, StandardCharsets.UTF_8);
     }
 
     /** The node of a row's key that {@link #node} or {@link #removedNode} made. */

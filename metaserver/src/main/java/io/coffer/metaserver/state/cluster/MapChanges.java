@@ -44,7 +44,8 @@ public final class MapChanges {
                 changes(tx, ClusterRows.DISKS, 'd', ClusterRows::diskOf),
                 changes(tx, ClusterRows.VOLUMES, 'v', ClusterRows::volumeOf),
                 changes(tx, ClusterRows.GROUPS, 'g', ClusterRows::groupOf),
-                changes(tx, ClusterRows.REMOVED_NODES, 'o', ClusterRows::nodeOf));
+                changes(tx, ClusterRows.REMOVED_NODES, 'o', ClusterRows::nodeOf),
+                changes(tx, ClusterRows.POLICIES, 'p', ClusterRows::policyOf));
     }
 
     private static <K, V> Changes<K, V> changes(Transaction tx, Table<V> table, char letter, Function<byte[], K> key) {

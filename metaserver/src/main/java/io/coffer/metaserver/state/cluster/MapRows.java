@@ -4,11 +4,11 @@ import io.coffer.metaserver.store.Table;
 import io.coffer.metaserver.store.Transaction;
 
 /** Rows of the cluster map. Invariant: the map's revision rises with every change of one, and only then. */
-final class MapRows {
+public final class MapRows {
     private MapRows() {}
 
     /** Puts a row; a new revision unless it was the same before. */
-    static <V> void put(Transaction tx, Table<V> table, byte[] key, V value) {
+    public static <V> void put(Transaction tx, Table<V> table, byte[] key, V value) {
         if (!value.equals(tx.get(table, key))) {
             tx.put(table, key, value);
             changed(tx);
@@ -16,7 +16,7 @@ final class MapRows {
     }
 
     /** Deletes a row that is there. */
-    static void delete(Transaction tx, Table<?> table, byte[] key) {
+    public static void delete(Transaction tx, Table<?> table, byte[] key) {
         tx.delete(table, key);
         changed(tx);
     }

@@ -1,4 +1,4 @@
-package io.coffer.deploy.node;
+package io.coffer.deploy.server;
 
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.id.GroupId;
@@ -21,32 +21,35 @@ import java.util.concurrent.TimeoutException;
  * The protection policy of buckets that name none: decided when the cluster is founded, kept as a named value of the system group. Its
  * bytes are the policy's text.
  */
-final class DefaultPolicy {
-    private static final String NAME = "default-policy";
+public final class DefaultPolicy {
+    static final String NAME = "default-policy";
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final MetadataClient metadata;
 
-    DefaultPolicy(MetadataClient metadata) {
+    public DefaultPolicy(MetadataClient metadata) {
         this.metadata = metadata;
     }
 
     /** Empty while the cluster isn't founded, or no metaserver answers. */
-    Optional<String> read() throws InterruptedException {
+    public Optional<String> read() throws InterruptedException {
         try {
             ByteBuffer value = metadata.query(GroupId.SYSTEM, new ClusterQuery.GetDocument(NAME))
                     .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .value();
-            String policy = StandardCharsets.UTF_8.decode(value.duplicate()).toString();
-            ProtectionScheme.parse(policy);
-            return Optional.of(policy);
+            return Optional.of(decode(value).toString());
         } catch (ExecutionException | TimeoutException e) {
             return Optional.empty();
         }
     }
 
+    static ProtectionScheme decode(ByteBuffer value) {
+        return ProtectionScheme.parse(
+                StandardCharsets.UTF_8.decode(value.duplicate()).toString());
+    }
+
     /** Decides it, unless that was done. Returns whether it is decided now. */
-    boolean decide(String policy, long nowMillis, SecureRandom random) throws InterruptedException {
+    public boolean decide(String policy, long nowMillis, SecureRandom random) throws InterruptedException {
         try {
             metadata.submit(
                             GroupId.SYSTEM,

@@ -1,0 +1,119 @@
+package io.coffer.deploy.server;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.time.WallClock;
+import io.coffer.gateway.client.MetadataService;
+import io.coffer.gateway.error.RequestException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Decides the scheme of a store of one process, for the buckets that have no policy of their own. The configuration has the last word. Without
+ * it the number of directories decides, but an existing store never changes between copies and an erasure code by itself: one that has a
+ * code notes it as its {@link DefaultPolicy}.
+ */
+final class StoreProtection {
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private final MetadataService metadata;
+    private final Optional<DocumentReply> noted;
+    private final ProtectionScheme scheme;
+
+    /**
+     * @param configured empty if the configuration names none
+     * @throws StartException if the store can't have the configured scheme
+     */
+    StoreProtection(MetadataClient client, String configured, int directories, boolean isNew)
+            throws StartException, RefusedException, RequestException {
+        this.metadata = new MetadataService(client, WallClock.SYSTEM::now, ThreadLocalRandom::current, TIMEOUT);
+        this.noted = readNote();
+        if (isNew) {
+            this.scheme = ofNewStore(configured, directories);
+        } else if (configured.isEmpty()) {
+            this.scheme = noted.map(note -> DefaultPolicy.decode(note.value()))
+                    .filter(ProtectionScheme.ErasureCoded.class::isInstance)
+                    .orElse(ProtectionScheme.automaticCopies(directories));
+        } else {
+            this.scheme = ProtectionScheme.parse(configured);
+            requirePossibleCode(directories);
+        }
+    }
+
+    /** @throws StartException if there are too few directories for the configured scheme */
+    static ProtectionScheme ofNewStore(String configured, int directories) throws StartException {
+        ProtectionScheme scheme =
+                configured.isEmpty() ? ProtectionScheme.automatic(directories) : ProtectionScheme.parse(configured);
+        requireDirectories(scheme, directories);
+        return scheme;
+    }
+
+    private static void requireDirectories(ProtectionScheme scheme, int directories) throws StartException {
+        if (scheme.width() > directories) {
+            throw new StartException("storage.protection is " + scheme + ", which takes " + scheme.width()
+                    + " directories on different disks; there " + (directories == 1 ? "is 1" : "are " + directories));
+        }
+    }
+
+    /** A store that has the code already starts with fewer directories, too: it may have lost some. */
+    private void requirePossibleCode(int directories) throws StartException, RequestException {
+        if (!(scheme instanceof ProtectionScheme.ErasureCoded) || isNoted()) {
+            return;
+        }
+        if (!metadata.hasReached(KnownVersions.ERASURE_CODES)) {
+            throw new StartException("storage.protection is " + scheme + ", which needs version "
+                    + KnownVersions.ERASURE_CODES
+                    + " of the store: start it with the protection that it had, and finish"
+                    + " the upgrade with 'coffer admin upgrade finish' first");
+        }
+        requireDirectories(scheme, directories);
+    }
+
+    ProtectionScheme scheme() {
+        return scheme;
+    }
+
+    /** Notes the scheme for the next start. Called once the store has volumes of it. */
+    void note() throws RefusedException, RequestException {
+        if (!isNoted() && (noted.isPresent() || scheme instanceof ProtectionScheme.ErasureCoded)) {
+            metadata.tell(new ClusterCommand.SetDocument(
+                    DefaultPolicy.NAME,
+                    noted.map(DocumentReply::revision).orElse(0L),
+                    StandardCharsets.UTF_8.encode(scheme.toString())));
+        }
+    }
+
+    /** The line that tells an operator what the store has. */
+    static String describe(ProtectionScheme scheme, int directories) {
+        String bears = switch (scheme.losses()) {
+            case 0 -> "the loss of a disk loses data";
+            case 1 -> "no data are lost with any one disk";
+            default -> "no data are lost with any " + scheme.losses() + " disks";
+        };
+        return "protection: %s on %d %s; %s"
+                .formatted(scheme, directories, directories == 1 ? "directory" : "directories", bears);
+    }
+
+    private boolean isNoted() {
+        return noted.isPresent() && DefaultPolicy.decode(noted.get().value()).equals(scheme);
+    }
+
+    private Optional<DocumentReply> readNote() throws RefusedException, RequestException {
+        try {
+            return Optional.of(metadata.ask(new ClusterQuery.GetDocument(DefaultPolicy.NAME)));
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+}
