@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * plain code; on a processor without the instructions it stays so; and a JVM may run without the module. So it is run on a
  * thread of its own until it is clearly faster than the plain code and gives the same result, or for long enough.
  */
-final class KernelProbe {
+public final class KernelProbe {
     private static final Logger LOG = LoggerFactory.getLogger(KernelProbe.class);
 
     /** The compiler takes one or two seconds of CPU; a busy machine just started may give it none for minutes. */
@@ -42,7 +42,7 @@ final class KernelProbe {
     private volatile boolean faster;
 
     /** Both suppliers do the same work on the same data, some 100 microseconds of it, and give the same result. */
-    KernelProbe(String name, LongSupplier plain, LongSupplier vector) {
+    public KernelProbe(String name, LongSupplier plain, LongSupplier vector) {
         this(name, plain, vector, EAGER);
     }
 
@@ -54,7 +54,7 @@ final class KernelProbe {
     }
 
     /** False until decided; the first call starts the probe. */
-    boolean vectorIsFaster() {
+    public boolean vectorIsFaster() {
         if (!faster) {
             start();
         }
@@ -68,7 +68,7 @@ final class KernelProbe {
     }
 
     /** Waits for the decision, starting the probe if need be. */
-    boolean awaitDecision(Duration timeout) throws InterruptedException {
+    public boolean awaitDecision(Duration timeout) throws InterruptedException {
         start();
         return decided.await(timeout.toNanos(), TimeUnit.NANOSECONDS) && faster;
     }

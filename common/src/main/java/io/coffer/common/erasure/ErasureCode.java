@@ -2,48 +2,44 @@ package io.coffer.common.erasure;
 
 import io.coffer.common.cluster.ProtectionScheme;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /**
  * A systematic Reed-Solomon code over GF(256) with a Cauchy matrix: any {@code data} of its cells give all the others. Immutable and
  * thread-safe.
  *
- * <p>Every method works on the remaining bytes of its buffers, which must be equally many, and changes no position or limit.
+ * <p>Every method works on the remaining bytes of its buffers, which must be equally many, and changes no position or limit. A buffer that
+ * is written must not overlap another one. A call with wrong arguments throws {@link IllegalArgumentException} and writes nothing. Calls
+ * are several times faster when all their buffers are direct.
  */
 public final class ErasureCode {
-    private static final int[] LOG = new int[256];
-    private static final int[] EXP = new int[510];
+    private final ProtectionScheme.ErasureCoded scheme;
+    private final CauchyMatrix matrix;
+    private final Kernel kernel;
 
-    static {
-        for (int i = 0, x = 1; i < 255; i++, x = x << 1 ^ (x >= 0x80 ? 0x11d : 0)) {
-            EXP[i] = x;
-            EXP[i + 255] = x;
-            LOG[x] = i;
-        }
-    }
-
-    private final int data;
-
-    private ErasureCode(int data) {
-        this.data = data;
+    ErasureCode(ProtectionScheme.ErasureCoded scheme, Kernel kernel) {
+        this.scheme = scheme;
+        this.matrix = new CauchyMatrix(scheme.data());
+        this.kernel = kernel;
     }
 
     /** The code of a scheme; cheap enough to be asked for each extent. */
     public static ErasureCode of(ProtectionScheme.ErasureCoded scheme) {
-        return new ErasureCode(scheme.data());
+        return new ErasureCode(scheme, Kernel.PROBED);
     }
 
     /** Computes the parity cells of a row from all its data cells. */
     public void encode(ByteBuffer[] cells, ByteBuffer[] parity) {
-        for (int index = 0; index < data; index++) {
-            addToParity(index, cells[index], parity);
-        }
+        requireCount("data cells", cells.length, scheme.data());
+        requireCount("parity cells", parity.length, scheme.parity());
+        multiply(parityFactors(0, cells.length), cells, parity, false);
     }
 
     /** Adds one data cell to the parity of its row, for callers that get the cells one by one. Cell 0 overwrites what the parity held. */
     public void addToParity(int index, ByteBuffer cell, ByteBuffer[] parity) {
-        for (int row = 0; row < parity.length; row++) {
-            add(coefficient(data + row, index), cell, parity[row], index == 0);
-        }
+        requireIndex("data cell", index, scheme.data());
+        requireCount("parity cells", parity.length, scheme.parity());
+        multiply(parityFactors(index, 1), new ByteBuffer[] {cell}, parity, index != 0);
     }
 
     /**
@@ -52,49 +48,60 @@ public final class ErasureCode {
      * @param sources the distinct indexes of {@code cells}, in any order
      */
     public void rebuild(int[] sources, ByteBuffer[] cells, int wanted, ByteBuffer into) {
-        int[][] system = new int[data][data + 1];
-        for (int column = 0; column < data; column++) {
-            for (int i = 0; i < data; i++) {
-                system[column][i] = coefficient(sources[i], column);
-            }
-            system[column][data] = coefficient(wanted, column);
+        requireCount("sources", sources.length, scheme.data());
+        requireCount("cells", cells.length, scheme.data());
+        requireIndex("cell", wanted, scheme.width());
+        long seen = 0;
+        for (int source : sources) {
+            requireIndex("cell", source, scheme.width());
+            seen |= 1L << source;
         }
-        for (int i = 0; i < data; i++) {
-            int pivot = i;
-            while (system[pivot][i] == 0) {
-                pivot++;
-            }
-            int[] row = system[pivot];
-            system[pivot] = system[i];
-            system[i] = row;
-            int scale = EXP[255 - LOG[row[i]]];
-            for (int j = 0; j <= data; j++) {
-                row[j] = times(row[j], scale);
-            }
-            for (int other = 0; other < data; other++) {
-                int factor = other == i ? 0 : system[other][i];
-                for (int j = 0; j <= data; j++) {
-                    system[other][j] ^= times(factor, row[j]);
-                }
+        if (Long.bitCount(seen) != sources.length) {
+            throw new IllegalArgumentException("a source is named twice: " + Arrays.toString(sources));
+        }
+        multiply(new int[][] {matrix.factors(sources, wanted)}, cells, new ByteBuffer[] {into}, false);
+    }
+
+    private int[][] parityFactors(int firstColumn, int columns) {
+        int[][] factors = new int[scheme.parity()][];
+        for (int row = 0; row < factors.length; row++) {
+            factors[row] = new int[columns];
+            for (int i = 0; i < columns; i++) {
+                factors[row][i] = matrix.at(scheme.data() + row, firstColumn + i);
             }
         }
-        for (int i = 0; i < data; i++) {
-            add(system[i][data], cells[i], into, i == 0);
+        return factors;
+    }
+
+    private void multiply(int[][] factors, ByteBuffer[] sources, ByteBuffer[] targets, boolean add) {
+        int length = sources[0].remaining();
+        for (ByteBuffer source : sources) {
+            requireLength(source, length);
+        }
+        for (ByteBuffer target : targets) {
+            requireLength(target, length);
+            if (target.isReadOnly()) {
+                throw new IllegalArgumentException("a cell that is to be computed is read-only");
+            }
+        }
+        kernel.multiply(factors, sources, targets, add);
+    }
+
+    private void requireCount(String what, int given, int needed) {
+        if (given != needed) {
+            throw new IllegalArgumentException(scheme + " takes " + needed + " " + what + ", not " + given);
         }
     }
 
-    private int coefficient(int row, int column) {
-        return row >= data ? EXP[255 - LOG[row ^ column]] : row == column ? 1 : 0;
+    private void requireIndex(String what, int index, int count) {
+        if (index < 0 || index >= count) {
+            throw new IllegalArgumentException(scheme + " has no " + what + " " + index);
+        }
     }
 
-    private static int times(int a, int b) {
-        return a == 0 || b == 0 ? 0 : EXP[LOG[a] + LOG[b]];
-    }
-
-    private static void add(int factor, ByteBuffer from, ByteBuffer to, boolean first) {
-        for (int i = 0; i < from.remaining(); i++) {
-            int before = first ? 0 : to.get(to.position() + i);
-            to.put(to.position() + i, (byte) (before ^ times(factor, from.get(from.position() + i) & 0xff)));
+    private static void requireLength(ByteBuffer cell, int length) {
+        if (cell.remaining() != length) {
+            throw new IllegalArgumentException("cells of " + length + " and " + cell.remaining() + " bytes in one row");
         }
     }
 }
