@@ -143,8 +143,8 @@ public final class Gateway {
         ChunkPlaces places = new ChunkPlaces(
                 maps, parts.stores(), new MemberHealth(Ticker.SYSTEM), parts.repairs(), settings.location());
         this.degraded = new DegradedWrites(metadata);
-        this.writer = new ObjectWriter(places, degraded, metadata.births(), parts.random(), settings.writes());
         this.reader = new ObjectReader(metadata, places, parts.buffers());
+        this.writer = new ObjectWriter(places, reader, degraded, metadata.births(), parts.random(), settings.writes());
         BucketCache buckets = new BucketCache(metadata, clock);
         BucketDocuments documents = new BucketDocuments(metadata);
         AccountBlocks blocks = new AccountBlocks(metadata, clock);

@@ -3,6 +3,8 @@ package io.coffer.common.io;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -75,6 +77,35 @@ public final class BufferPool {
             throw new BuffersExhaustedException(count, timeout.toMillis());
         }
         return take();
+    }
+
+    /** Waits its turn for several buffers, at most {@code timeout}. It gets all of them or none, so callers can't block one another halfway. */
+    public List<PooledBuffer> acquire(int buffers, Duration timeout)
+            throws BuffersExhaustedException, InterruptedException {
+        if (!free.tryAcquire(buffers, timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+            throw new BuffersExhaustedException(count, timeout.toMillis());
+        }
+        return buffers == 1 ? List.of(take()) : take(buffers);
+    }
+
+    /** Several buffers, if so many are free and nobody waits. */
+    public Optional<List<PooledBuffer>> tryAcquire(int buffers) {
+        return !free.hasQueuedThreads() && free.tryAcquire(buffers) ? Optional.of(take(buffers)) : Optional.empty();
+    }
+
+    private List<PooledBuffer> take(int buffers) {
+        List<PooledBuffer> taken = new ArrayList<>(buffers);
+        try {
+            while (taken.size() < buffers) {
+                taken.add(take());
+            }
+            return taken;
+        } finally {
+            if (taken.size() < buffers) { // out of direct memory; the failed attempt has returned its own permit
+                free.release(buffers - taken.size() - 1);
+                taken.forEach(PooledBuffer::close);
+            }
+        }
     }
 
     /** A buffer, if one is free and nobody waits for it. */

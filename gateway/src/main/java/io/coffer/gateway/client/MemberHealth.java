@@ -19,10 +19,16 @@ public final class MemberHealth {
     /** A node that was overtaken by another one may only have been busy. */
     static final Duration SLOW = Duration.ofSeconds(1);
 
+    /** A disk that kept a reader waiting is read around for this many times as long, so that trying it again costs little. */
+    private static final int SLOW_FACTOR = 10;
+
+    private static final Duration LONGEST_SLOW = Duration.ofSeconds(15);
+
     private final Ticker ticker;
     private final ConcurrentHashMap<NodeId, Long> nodes = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<NodeId, Long> slow = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<DiskId, Long> disks = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<DiskId, Long> slowDisks = new ConcurrentHashMap<>();
 
     public MemberHealth(Ticker ticker) {
         this.ticker = ticker;
@@ -44,6 +50,12 @@ public final class MemberHealth {
         avoid(slow, place.node(), SLOW);
     }
 
+    /** Notes that a disk kept a reader of a coded extent waiting for so long. */
+    public void slow(Member.Place place, Duration waited) {
+        Duration time = waited.multipliedBy(SLOW_FACTOR);
+        avoid(slowDisks, place.disk(), time.compareTo(LONGEST_SLOW) < 0 ? time : LONGEST_SLOW);
+    }
+
     public boolean avoidWrites(Member.Place place) {
         return isAvoided(nodes, place.node()) || isAvoided(disks, place.disk());
     }
@@ -54,7 +66,7 @@ public final class MemberHealth {
     }
 
     public boolean avoidReads(Member.Place place) {
-        return isAvoided(nodes, place.node()) || isAvoided(slow, place.node());
+        return isAvoided(nodes, place.node()) || isAvoided(slow, place.node()) || isAvoided(slowDisks, place.disk());
     }
 
     private <K> void avoid(ConcurrentHashMap<K, Long> until, K key, Duration time) {

@@ -4,17 +4,21 @@ import java.time.Duration;
 
 /** Counts the members that have answered a commit. Waits for all of them, but not for long once there are enough. Thread-safe. */
 final class CommitTally {
-    private final int needed;
+
+    /** How much longer than enough of the others one member may take: a slow disk is waited for, a node that hangs isn't. */
+    static final Duration LONGEST_GRACE = Duration.ofSeconds(2);
+
     private int pending;
     private int succeeded;
 
-    /**
-     * @param pending commits that are on their way
-     * @param needed of them to succeed
-     */
-    CommitTally(int pending, int needed) {
+    /** @param pending commits that are on their way */
+    CommitTally(int pending) {
         this.pending = pending;
-        this.needed = needed;
+    }
+
+    /** Whether so many can't succeed any more. */
+    synchronized boolean isHopeless(int needed) {
+        return succeeded + pending < needed;
     }
 
     synchronized void settled(boolean success) {
@@ -24,17 +28,21 @@ final class CommitTally {
     }
 
     /**
-     * Returns when all have answered, when enough have and the others had {@code grace} more, when enough can't any more, or after
-     * {@code timeout}.
+     * Returns when all have answered, when enough have and the others had their grace, when enough can't any more, or after {@code timeout}.
+     *
+     * @param needed commits that have to succeed
+     * @param leastGrace the others get twice as long again as enough of them took, but at least this and at most {@link #LONGEST_GRACE}
      */
-    synchronized void await(Duration timeout, Duration grace) throws InterruptedException {
-        long now = System.nanoTime();
+    synchronized void await(int needed, Duration timeout, Duration leastGrace) throws InterruptedException {
+        long begun = System.nanoTime();
+        long now = begun;
         long deadline = now + timeout.toNanos();
         boolean enough = false;
         while (pending > 0 && succeeded + pending >= needed && deadline - now > 0) {
             if (!enough && succeeded >= needed) {
                 enough = true;
-                deadline = Math.min(deadline, now + grace.toNanos());
+                long grace = Math.clamp(2 * (now - begun), leastGrace.toNanos(), LONGEST_GRACE.toNanos());
+                deadline = Math.min(deadline, now + grace);
             }
             wait(Math.max(1, Duration.ofNanos(deadline - now).toMillis()));
             now = System.nanoTime();

@@ -5,13 +5,14 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.trace.Work;
 import io.coffer.gateway.placement.ReadOrder;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads of one range from several copies, each on a virtual thread and into a buffer of its own: whoever is late gives its buffer back and
- * touches nobody else's. Started, awaited and ended by one thread.
+ * Reads of one range from several places, each into a buffer of its own: whoever is late gives its buffer back and touches nobody else's.
+ * Places of other processes are read on virtual threads, and those of this process on the caller's. Started, awaited and ended by one thread.
  */
 final class CopyRace implements AutoCloseable {
     private final Source source;
@@ -30,11 +31,11 @@ final class CopyRace implements AutoCloseable {
     /**
      * How one read ended.
      *
-     * @param buffer with the bytes; null when it failed
+     * @param buffer with the bytes, unless it failed
      */
     record Finish(
             ReadOrder.Copy copy,
-            @Nullable PooledBuffer buffer,
+            PooledBuffer buffer,
             @Nullable ChunkException failure,
             long nanos) {}
 
@@ -44,6 +45,10 @@ final class CopyRace implements AutoCloseable {
 
     /** Starts to read a copy; the buffer belongs to the race from here on. */
     void start(ReadOrder.Copy copy, PooledBuffer buffer) {
+        if (!copy.remote()) {
+            run(copy, buffer);
+            return;
+        }
         Work work = Work.current();
         Thread.ofVirtual().name("read of a copy").start(() -> {
             try (Work.Scope scope = work.enter()) {
@@ -62,13 +67,7 @@ final class CopyRace implements AutoCloseable {
         } catch (RuntimeException e) {
             failure = new ChunkException(ChunkError.UNAVAILABLE, "a read failed with a bug", e);
         }
-        long nanos = System.nanoTime() - begun;
-        if (failure != null) {
-            buffer.close();
-            finish(new Finish(copy, null, failure, nanos));
-        } else {
-            finish(new Finish(copy, buffer, null, nanos));
-        }
+        finish(new Finish(copy, buffer, failure, System.nanoTime() - begun));
     }
 
     private synchronized void finish(Finish finish) {
@@ -81,14 +80,12 @@ final class CopyRace implements AutoCloseable {
     }
 
     private static void giveBack(Finish finish) {
-        if (finish.buffer() != null) {
-            finish.buffer().close();
-        }
+        finish.buffer().close();
     }
 
     /** The next read that ends, or null if none does in time. Its buffer is the caller's. */
-    synchronized @Nullable Finish await(long nanos) throws InterruptedException {
-        long deadline = System.nanoTime() + nanos;
+    synchronized @Nullable Finish await(Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (finished.isEmpty()) {
             long left = deadline - System.nanoTime();
             if (left <= 0) {

@@ -4,9 +4,15 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.erasure.Striping;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metadata.cluster.MissedWrite;
 import io.coffer.gateway.client.DegradedWrites;
 import io.coffer.gateway.error.RequestException;
@@ -27,6 +33,13 @@ final class ExtentPlacer {
     /** How many volumes an extent tries before the client is told to come back. */
     static final int MAX_VOLUMES_TRIED = 4;
 
+    /** Of these, how many are coded before copies are tried, where those may stand in. */
+    private static final int MAX_CODED_TRIED = 2;
+
+    /** Cells of parity that is being computed, 64 MiB. Slow uploads may hold them all; further extents are kept as copies meanwhile. */
+    private static final int PARITY_CELLS = 256;
+
+    private final BufferPool parityCells = BufferPool.ofCount(Striping.CELL_BYTES, PARITY_CELLS);
     private final ChunkPlaces places;
     private final DegradedWrites degraded;
     private final InstantSource clock;
@@ -40,6 +53,13 @@ final class ExtentPlacer {
         this.degraded = degraded;
         this.clock = clock;
         this.random = random;
+    }
+
+    /** The policy of this name, which may be newer than the cluster map here. */
+    ProtectionPolicy policy(String name) throws ChunkException, RequestException {
+        Optional<ProtectionPolicy> known = places.maps().get().policy(name);
+        return (known.isPresent() ? known : places.maps().refresh().policy(name))
+                .orElseThrow(() -> new ChunkException(ChunkError.UNAVAILABLE, "there is no policy " + name));
     }
 
     /** An extent that began in one volume goes to another. */
@@ -62,17 +82,17 @@ final class ExtentPlacer {
      * @param refused gets the volumes that didn't take it
      * @throws ChunkException if no volume does
      */
-    ExtentWriter open(String policy, long length, Set<VolumeId> refused) throws ChunkException, RequestException {
+    ExtentWriter open(Destination destination, long length, Set<VolumeId> refused)
+            throws ChunkException, RequestException {
         Patience patience = new Patience();
         while (true) {
             Set<VolumeId> tried = new HashSet<>(refused);
             try {
-                ExtentWriter opened = openAny(policy, length, tried);
+                ExtentWriter opened = openAny(destination, length, tried);
                 refused.addAll(tried);
                 return opened;
             } catch (ChunkException e) {
-                boolean hopeless =
-                        choose(policy, refused, place -> false, false).isEmpty();
+                boolean hopeless = chooseAny(destination.kinds(), refused).isEmpty();
                 if (e.error() != ChunkError.UNAVAILABLE
                         || hopeless
                         || refused.size() >= MAX_VOLUMES_TRIED
@@ -84,57 +104,91 @@ final class ExtentPlacer {
         }
     }
 
-    private ExtentWriter openAny(String policy, long length, Set<VolumeId> refused)
+    private ExtentWriter openAny(Destination destination, long length, Set<VolumeId> refused)
             throws ChunkException, RequestException {
         ChunkException last = null;
+        List<VolumeKind> kinds = destination.kinds();
         while (refused.size() < MAX_VOLUMES_TRIED) {
-            Optional<Volume> volume = chooseAny(policy, refused);
+            Optional<Volume> volume = chooseAny(refused.size() < MAX_CODED_TRIED ? kinds : kinds.reversed(), refused);
             if (volume.isEmpty()) {
                 break;
             }
+            Optional<ExtentWriter> opened;
             try {
-                return ExtentWriter.open(volume.get(), newExtent(), length, places);
+                opened = open(volume.get(), ExtentId.create(clock.millis(), random.get()), length);
             } catch (ChunkException e) {
                 last = e;
                 refused.add(volume.get().id());
                 places.maps().refresh();
+                continue;
             }
+            if (opened.isPresent()) {
+                return opened.get();
+            }
+            last = new ChunkException(ChunkError.OVERLOADED, "too many extents are being coded");
+            kinds = kinds.subList(1, kinds.size());
         }
         if (last != null) {
             throw last;
         }
+        ClusterMap map = places.maps().get();
         boolean isFull =
-                refused.isEmpty() && VolumePlacement.isFull(places.maps().get(), policy);
+                refused.isEmpty() && kinds.stream().anyMatch(kind -> VolumePlacement.isFull(map, kind.toString()));
         throw new ChunkException(
                 isFull ? ChunkError.DISK_FULL : ChunkError.UNAVAILABLE,
-                "no volume of policy " + policy + " takes writes" + (isFull ? ": disks are full or read-only" : ""));
+                "no volume of policy " + destination.kind() + " takes writes"
+                        + (isFull ? ": disks are full or read-only" : ""));
+    }
+
+    /** Opens an extent in one volume; empty if there is no memory for its parity now. */
+    Optional<ExtentWriter> open(Volume volume, ExtentId extent, long length) throws ChunkException, RequestException {
+        ClusterMap map = places.maps().get();
+        StripeEncoder encoder = null;
+        if (volume.scheme() instanceof ProtectionScheme.ErasureCoded coded) {
+            Optional<List<PooledBuffer>> cells = parityCells.tryAcquire(coded.parity());
+            if (cells.isEmpty()) {
+                return Optional.empty();
+            }
+            encoder = new StripeEncoder(coded, length, cells.get());
+        }
+        Predicate<Member.Place> absent = place ->
+                !VolumePlacement.takesWrites(map, place) || places.health().avoidWrites(place);
+        return Optional.of(ExtentWriter.open(volume, extent, length, places, encoder, absent));
     }
 
     /** What this gateway found not to work is avoided; if that is everything, it is the one that was away. */
-    private Optional<Volume> chooseAny(String policy, Set<VolumeId> refused) throws RequestException {
-        Optional<Volume> working = choose(policy, refused, places.health()::avoidWrites, false);
-        return working.isPresent() ? working : choose(policy, refused, place -> false, false);
+    private Optional<Volume> chooseAny(List<VolumeKind> kinds, Set<VolumeId> refused) throws RequestException {
+        long turn = turns.getAndIncrement();
+        for (Predicate<Member.Place> avoided :
+                List.<Predicate<Member.Place>>of(places.health()::avoidWrites, place -> false)) {
+            for (VolumeKind kind : kinds) {
+                Optional<Volume> volume = choose(kind.toString(), refused, avoided, false, turn);
+                if (volume.isPresent()) {
+                    return volume;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The next volume of a kind all of whose members take writes. */
+    Optional<Volume> chooseWhole(VolumeKind kind) throws RequestException {
+        return choose(kind.toString(), Set.of(), places.health()::avoidWrites, true, turns.getAndIncrement());
     }
 
     /** Whether there is a volume all of whose members take writes. */
     boolean isWholeLeft(String policy, Set<VolumeId> refused) throws RequestException {
         return refused.size() < MAX_VOLUMES_TRIED
-                && choose(policy, refused, places.health()::avoidWrites, true).isPresent();
+                && choose(policy, refused, places.health()::avoidWrites, true, 0)
+                        .isPresent();
     }
 
     private Optional<Volume> choose(
-            String policy, Set<VolumeId> refused, Predicate<Member.Place> avoided, boolean wholeOnly)
+            String policy, Set<VolumeId> refused, Predicate<Member.Place> avoided, boolean wholeOnly, long turn)
             throws RequestException {
         ClusterMap map = places.maps().get();
         return VolumePlacement.choose(
-                map,
-                new VolumePlacement.Request(policy, refused, avoided, wholeOnly),
-                wholeOnly ? 0 : turns.getAndIncrement(),
-                clock.millis());
-    }
-
-    private ExtentId newExtent() {
-        return ExtentId.create(clock.millis(), random.get());
+                map, new VolumePlacement.Request(policy, refused, avoided, wholeOnly), turn, clock.millis());
     }
 
     void refreshMap() throws RequestException {

@@ -6,6 +6,8 @@ import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkWriter;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
 import java.nio.ByteBuffer;
@@ -15,15 +17,19 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes one extent to all members of a replicated volume at once. A member that fails on the way is left out as long as the
- * write quorum holds. Used by one thread.
+ * Writes one extent to all members of a volume at once, as copies or as a code. A member that fails on the way is left out. Copies go on as
+ * long as the write quorum holds. A code goes on as long as it can be read, because the caller can then read it and write it elsewhere; it
+ * counts only with its write quorum. Used by one thread.
  */
 final class ExtentWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ExtentWriter.class);
@@ -31,97 +37,186 @@ final class ExtentWriter implements AutoCloseable {
     /** How long a discard waits for commits under way: many times what one takes. */
     private static final Duration DISCARD_WAIT = Duration.ofSeconds(2);
 
+    /** The longest an fsync may take before the write counts as failed. */
+    private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(30);
+
+    /** A code has so many members that one of them is often slow, so it waits less long for the last one than copies do. */
+    private static final Duration CODED_GRACE = Duration.ofMillis(500);
+
     private final Volume volume;
     private final ExtentId extent;
     private final ChunkPlaces places;
-    private final BlockChecksums checksums = new BlockChecksums();
+
+    /** Null for copies. */
+    private final @Nullable StripeEncoder encoder;
+
+    /** By member index for a code; one for all copies. */
+    private final List<BlockChecksums> checksums;
+
+    private final Laggards laggards;
 
     /** By member index; null once the member has failed, as is its commit. */
     private final List<@Nullable ChunkWriter> writers = new ArrayList<>();
 
     private final List<@Nullable CompletableFuture<Void>> commits = new ArrayList<>();
+    /** Of a code, whose last members get their first bytes late: their refusals are noticed here while the extent can still go elsewhere. */
+    private final List<@Nullable CompletableFuture<Void>> openings = new ArrayList<>();
+
     private @Nullable CommitTally tally;
     private @Nullable ChunkException firstFailure;
     private boolean stale;
 
-    private ExtentWriter(Volume volume, ExtentId extent, ChunkPlaces places) {
+    private ExtentWriter(Volume volume, ExtentId extent, ChunkPlaces places, @Nullable StripeEncoder encoder) {
+        this.encoder = encoder;
+        this.checksums = Stream.generate(BlockChecksums::new)
+                .limit(encoder == null ? 1 : volume.members().size())
+                .toList();
+        this.laggards = new Laggards(volume.members().size());
         this.volume = volume;
         this.extent = extent;
         this.places = places;
         for (int index = 0; index < volume.members().size(); index++) {
             writers.add(null);
             commits.add(null);
+            openings.add(null);
         }
     }
 
     /**
      * Opens a chunk on every member.
      *
+     * @param encoder for a coded volume, else null; it belongs to the writer from here on
+     * @param absent places that are known not to take writes now; a code leaves them out as far as its write quorum allows
      * @throws ChunkException the first member's reason, if fewer than the write quorum opened; nothing is left behind
      */
-    static ExtentWriter open(Volume volume, ExtentId extent, long length, ChunkPlaces places) throws ChunkException {
-        ExtentWriter writer = new ExtentWriter(volume, extent, places);
-        for (int index = 0; index < volume.members().size(); index++) {
-            try {
-                writer.writers.set(
-                        index,
-                        places.store(volume.members().get(index).place())
-                                .create(new ChunkDescriptor(writer.address(index), volume.scheme(), length, length)));
-            } catch (ChunkException e) {
-                writer.fail(index, e);
+    static ExtentWriter open(
+            Volume volume,
+            ExtentId extent,
+            long length,
+            ChunkPlaces places,
+            @Nullable StripeEncoder encoder,
+            Predicate<Member.Place> absent)
+            throws ChunkException {
+        ExtentWriter writer = new ExtentWriter(volume, extent, places, encoder);
+        ProtectionScheme scheme = volume.scheme();
+        long chunkLength = Math.ceilDiv(length, scheme.readQuorum());
+        long absentees = encoder == null
+                ? 0
+                : volume.members().stream().map(Member::place).filter(absent).count();
+        boolean leaveOut = absentees > 0 && scheme.width() - absentees >= scheme.writeQuorum();
+        for (int index = 0; index < scheme.width(); index++) {
+            Member.Place place = volume.members().get(index).place();
+            if (!leaveOut || !absent.test(place)) {
+                writer.create(index, new ChunkDescriptor(writer.address(index), scheme, chunkLength, length));
             }
         }
-        writer.requireQuorum();
+        writer.require(scheme.writeQuorum());
         return writer;
+    }
+
+    private void create(int index, ChunkDescriptor chunk) {
+        try {
+            ChunkWriter writer =
+                    places.store(volume.members().get(index).place()).create(chunk);
+            writers.set(index, writer);
+            if (encoder != null) {
+                openings.set(index, writer.opened());
+            }
+        } catch (ChunkException e) {
+            fail(index, e);
+        }
     }
 
     private ChunkAddress address(int index) {
         return new ChunkAddress(volume.members().get(index).disk(), volume.id(), volume.epoch(), extent, index);
     }
 
-    /** Appends the buffer's remaining bytes to every member; consumes the buffer. */
+    /** Appends the buffer's remaining bytes to the extent; consumes the buffer. */
     void write(ByteBuffer data) throws ChunkException {
-        checksums.update(data.duplicate());
-        for (int index = 0; index < writers.size(); index++) {
-            ChunkWriter writer = writers.get(index);
-            if (writer != null) {
-                try {
-                    writer.write(data.duplicate());
-                } catch (ChunkException e) {
-                    fail(index, e);
+        if (encoder == null) {
+            checksums.getFirst().update(data.duplicate());
+            for (int index = 0; index < writers.size(); index++) {
+                append(index, data.duplicate());
+            }
+            data.position(data.limit());
+        } else {
+            noticeRefusals();
+            encoder.write(data, this::appendCell);
+        }
+        require(toGoOn());
+    }
+
+    private int toGoOn() {
+        return encoder == null ? volume.scheme().writeQuorum() : volume.scheme().readQuorum();
+    }
+
+    private void noticeRefusals() {
+        for (int index = 0; index < openings.size(); index++) {
+            CompletableFuture<Void> opening = openings.get(index);
+            if (opening != null && opening.isDone()) {
+                openings.set(index, null);
+                if (writers.get(index) != null) {
+                    settle(index, opening);
                 }
             }
         }
-        data.position(data.limit());
-        requireQuorum();
+    }
+
+    private void appendCell(int index, ByteBuffer bytes) {
+        if (writers.get(index) == null) {
+            return;
+        }
+        checksums.get(index).update(bytes.duplicate());
+        long begun = System.nanoTime();
+        append(index, bytes);
+        if (laggards.waited(index, System.nanoTime() - begun)
+                && writers.get(index) != null
+                && alive() > volume.scheme().writeQuorum()) {
+            fail(index, new ChunkException(ChunkError.OVERLOADED, "it holds up the other members"));
+        }
+    }
+
+    private void append(int index, ByteBuffer bytes) {
+        ChunkWriter writer = writers.get(index);
+        if (writer != null) {
+            try {
+                writer.write(bytes);
+            } catch (ChunkException e) {
+                fail(index, e);
+            }
+        }
     }
 
     /** Asks every member to make its chunk durable; {@link #await} waits for it. */
     void commit() {
-        int[] sums = checksums.result();
-        CommitTally counting = new CommitTally(alive(), volume.scheme().writeQuorum());
+        if (encoder != null) {
+            encoder.close();
+        }
+        CommitTally counting = new CommitTally(alive());
         tally = counting;
         for (int index = 0; index < writers.size(); index++) {
             ChunkWriter writer = writers.get(index);
             if (writer != null) {
-                CompletableFuture<Void> commit = writer.commit(sums);
+                CompletableFuture<Void> commit =
+                        writer.commit(checksums.get(encoder == null ? 0 : index).result());
                 commits.set(index, commit);
                 commit.whenComplete((done, failure) -> counting.settled(failure == null));
             }
         }
     }
 
-    /**
-     * Waits until every member answered, but no longer than {@code grace} for the last when the write quorum has. Throws if fewer than
-     * that made it.
-     */
-    void await(Duration timeout, Duration grace) throws ChunkException {
+    /** Waits until every member answered, but not long for the last when the write quorum has. Throws if fewer than that made it. */
+    void await() throws ChunkException {
         CommitTally counting = tally;
         if (counting == null) {
             throw new IllegalStateException("not committed");
         }
         try {
-            counting.await(timeout, grace);
+            int quorum = volume.scheme().writeQuorum();
+            counting.await(quorum, COMMIT_TIMEOUT, encoder == null ? CommitTally.LONGEST_GRACE : CODED_GRACE);
+            if (encoder != null && counting.isHopeless(quorum)) {
+                counting.await(toGoOn(), COMMIT_TIMEOUT, CODED_GRACE);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ChunkException(ChunkError.UNAVAILABLE, "interrupted", e);
@@ -132,12 +227,28 @@ final class ExtentWriter implements AutoCloseable {
                 settle(index, commit);
             }
         }
-        requireQuorum();
+        require(volume.scheme().writeQuorum());
+    }
+
+    /** Whether enough members are left for the extent to count. */
+    boolean hasQuorum() {
+        return alive() >= volume.scheme().writeQuorum();
+    }
+
+    /** After {@link #await}, however it ended: whether it is a code of which enough chunks are durable to read it. */
+    boolean isReadableCode() {
+        return encoder != null
+                && commits.stream()
+                                .filter(commit -> commit != null && commit.state() == Future.State.SUCCESS)
+                                .count()
+                        >= volume.scheme().readQuorum();
     }
 
     private void settle(int index, CompletableFuture<Void> commit) {
         if (!commit.isDone()) {
-            fail(index, new ChunkException(ChunkError.UNAVAILABLE, "no acknowledgement in time"));
+            // After so short a wait, a code knows nothing of the node's other disks.
+            ChunkError error = encoder == null ? ChunkError.UNAVAILABLE : ChunkError.OVERLOADED;
+            fail(index, new ChunkException(error, "no acknowledgement in time"));
             return;
         }
         try {
@@ -203,6 +314,9 @@ final class ExtentWriter implements AutoCloseable {
 
     @Override
     public void close() {
+        if (encoder != null) {
+            encoder.close();
+        }
         for (ChunkWriter writer : writers) {
             if (writer != null) {
                 writer.close();
@@ -233,11 +347,10 @@ final class ExtentWriter implements AutoCloseable {
         return alive;
     }
 
-    private void requireQuorum() throws ChunkException {
-        ChunkException failure = firstFailure;
-        if (failure != null && alive() < volume.scheme().writeQuorum()) {
+    private void require(int members) throws ChunkException {
+        if (alive() < members) {
             close();
-            throw failure;
+            throw firstFailure != null ? firstFailure : new ChunkException(ChunkError.UNAVAILABLE, "too few members");
         }
     }
 

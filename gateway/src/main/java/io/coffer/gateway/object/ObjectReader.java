@@ -51,6 +51,15 @@ public final class ObjectReader {
         return extents.failures();
     }
 
+    /** Bytes of coded extents that were rebuilt from other chunks, since the start. */
+    public long rebuiltBytes() {
+        return extents.rebuiltBytes();
+    }
+
+    ExtentReader extents() {
+        return extents;
+    }
+
     /** Whether slow downloads hold so many buffers that others have to do with few. */
     public boolean isShortOfBuffers() {
         return buffers.isShort();

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes a body durable: inlined when it is small, else cut into extents, each written to all members of a volume. Hashes the
- * bytes as they pass, and seals them if asked. Thread-safe; runs on the request's thread and holds no memory beyond the buffer that the body lends.
+ * bytes as they pass, and seals them if asked. Thread-safe; runs on the request's thread and holds no memory beyond the buffer that the body lends and the parity of one row.
  */
 public final class ObjectWriter {
     private static final Logger LOG = LoggerFactory.getLogger(ObjectWriter.class);
@@ -39,6 +39,7 @@ public final class ObjectWriter {
     private static final int FILLING_BYTES = 32 << 10;
 
     private final ExtentPlacer placer;
+    private final ExtentReader reader;
     private final Settings settings;
     private final long sealedRoom;
 
@@ -57,11 +58,13 @@ public final class ObjectWriter {
 
     public ObjectWriter(
             ChunkPlaces places,
+            ObjectReader reader,
             DegradedWrites degraded,
             InstantSource clock,
             Supplier<RandomGenerator> random,
             Settings settings) {
         this.placer = new ExtentPlacer(places, degraded, clock, random);
+        this.reader = reader.extents();
         this.settings = settings;
         this.sealedRoom = sealedRoom(settings.extentLimit());
     }
@@ -140,8 +143,8 @@ public final class ObjectWriter {
             Consumer<ByteBuffer> digests,
             @Nullable BodySealer sealer)
             throws RequestException, IOException {
-        String policy = policyOf(bucket);
-        Sequence extents = new Sequence(policy, length, sealer);
+        Sequence extents = new Sequence(
+                policyOf(bucket), MetadataService.partitionOf(bucket, key).group(), length, sealer);
         boolean done = false;
         try {
             for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
@@ -152,8 +155,7 @@ public final class ObjectWriter {
                 extents.fillLast();
             }
             extents.awaitAllBut(0);
-            GroupId owner = MetadataService.partitionOf(bucket, key).group();
-            Payload payload = extents.payload(owner);
+            Payload payload = extents.payload();
             done = true;
             return new StoredBody(extents.written(), payload, extents::discard, sealer);
         } catch (ChunkException e) {
@@ -172,6 +174,7 @@ public final class ObjectWriter {
     /** The extents of one body. Used by one thread. */
     private final class Sequence implements AutoCloseable {
         private final String policy;
+        private final GroupId owner;
         private final @Nullable BodySealer sealer;
         private final List<PlacedExtent> extents = new ArrayList<>();
         private @Nullable PlacedExtent current;
@@ -184,7 +187,8 @@ public final class ObjectWriter {
         /** Bytes behind the body's in the last extent. */
         private long filled;
 
-        Sequence(String policy, long length, @Nullable BodySealer sealer) {
+        Sequence(String policy, GroupId owner, long length, @Nullable BodySealer sealer) {
+            this.owner = owner;
             this.policy = policy;
             this.sealer = sealer;
             this.length = length;
@@ -210,11 +214,12 @@ public final class ObjectWriter {
             PlacedExtent open;
             if (sealer == null) {
                 room = Math.min(left, settings.extentLimit());
-                open = new PlacedExtent(placer, policy, room, Seal.NONE);
+                open = new PlacedExtent(placer, reader, placer.policy(policy), owner, room, Seal.NONE);
             } else {
                 room = Math.min(left, sealedRoom);
                 run = sealer.run(room);
-                open = new PlacedExtent(placer, policy, SealedLayout.sealedLength(room), run.seal());
+                open = new PlacedExtent(
+                        placer, reader, placer.policy(policy), owner, SealedLayout.sealedLength(room), run.seal());
             }
             current = open;
             extents.add(open);
@@ -269,13 +274,13 @@ public final class ObjectWriter {
             }
         }
 
-        Payload payload(GroupId owner) {
+        Payload payload() {
             if (extents.isEmpty()) {
                 return new Payload.Inline(ByteBuffer.allocate(0));
             }
             List<ExtentSlice> slices = new ArrayList<>(extents.size());
             for (PlacedExtent extent : extents) {
-                slices.add(extent.slice(owner, extent == extents.getLast() ? filled : 0));
+                slices.add(extent.slice(extent == extents.getLast() ? filled : 0));
             }
             return new Payload.Extents(slices);
         }

@@ -3,6 +3,7 @@ package io.coffer.gateway.object;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
@@ -11,7 +12,6 @@ import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.payload.SealedLayout;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -19,17 +19,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One extent on its way. While all its bytes so far are still here, an extent that a member misses is written again to another volume, if
  * there is one whose members all take it; after that it goes on without the member, and the extent counts once the cluster map says that
- * the member is behind. Used by one thread.
+ * the member is behind. A code that loses its write quorum later than that is finished on the members that are left, read back from them, and
+ * written elsewhere. Used by one thread.
  */
 final class PlacedExtent implements AutoCloseable {
-    /** The longest an fsync may take before the write counts as failed. */
-    private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(30);
-
-    /** How much longer than enough of the others one member may take: a slow disk is waited for, a node that hangs isn't. */
-    private static final Duration COMMIT_GRACE = Duration.ofSeconds(2);
-
     private final ExtentPlacer placer;
-    private final String policy;
+    private final ExtentReader reader;
+    private final Destination destination;
+    private final GroupId owner;
     private final long length;
     private final Seal seal;
 
@@ -39,16 +36,23 @@ final class PlacedExtent implements AutoCloseable {
     private ExtentWriter writer;
     private @Nullable ByteBuffer kept;
 
+    /** An attempt that doesn't count, but from which all bytes can be read for the next one. */
+    private @Nullable ExtentWriter readable;
+
     /**
      * @param length bytes that are written to it
      * @param seal if they are encrypted; then the last of them are tags
      */
-    PlacedExtent(ExtentPlacer placer, String policy, long length, Seal seal) throws ChunkException, RequestException {
+    PlacedExtent(
+            ExtentPlacer placer, ExtentReader reader, ProtectionPolicy policy, GroupId owner, long length, Seal seal)
+            throws ChunkException, RequestException {
         this.placer = placer;
-        this.policy = policy;
+        this.reader = reader;
+        this.destination = Destination.of(policy, length);
+        this.owner = owner;
         this.length = length;
         this.seal = seal;
-        this.writer = placer.open(policy, length, refused);
+        this.writer = placer.open(destination, length, refused);
         int bytes = (int) Math.min(length, KeptBytes.PER_EXTENT);
         if (isOnSeveralNodes(writer.volume()) && placer.kept().tryReserve(bytes)) {
             kept = ByteBuffer.allocate(bytes);
@@ -70,7 +74,7 @@ final class PlacedExtent implements AutoCloseable {
             failure = e;
         }
         data.position(data.limit());
-        if (failure != null || !writer.missed().isEmpty() && isWorthMoving()) {
+        if (failure != null || isWorthMoving()) {
             move(failure);
         }
     }
@@ -87,7 +91,9 @@ final class PlacedExtent implements AutoCloseable {
     }
 
     private boolean isWorthMoving() throws RequestException {
-        return kept != null && placer.isWholeLeft(policy, withThis());
+        return kept != null
+                && !writer.missed().isEmpty()
+                && (!writer.hasQuorum() || placer.isWholeLeft(writer.volume().policy(), withThis()));
     }
 
     private Set<VolumeId> withThis() {
@@ -105,21 +111,28 @@ final class PlacedExtent implements AutoCloseable {
         ChunkException why = failure;
         while (true) {
             ByteBuffer bytes = kept;
-            if (bytes == null) {
+            ExtentWriter source = readable;
+            if (bytes == null && source == null) {
                 throw why == null ? new ChunkException(ChunkError.UNAVAILABLE, "a member is gone") : why;
             }
             boolean stale = writer.isStale();
             writer.close();
-            writer.discard();
+            if (!writer.equals(source)) {
+                writer.discard();
+            }
             if (stale) {
                 placer.refreshMap();
             }
             refused.add(writer.volume().id());
             placer.moving();
-            writer = placer.open(policy, length, refused);
+            writer = placer.open(destination, length, refused);
             try {
-                writer.write(bytes.duplicate().flip());
-                if (writer.missed().isEmpty() || !isWorthMoving()) {
+                if (bytes != null) {
+                    writer.write(bytes.duplicate().flip());
+                } else if (source != null) {
+                    reader.readAll(slice(source, length), writer::write);
+                }
+                if (!isWorthMoving()) {
                     return;
                 }
             } catch (ChunkException e) {
@@ -138,18 +151,22 @@ final class PlacedExtent implements AutoCloseable {
         while (true) {
             ChunkException failure = null;
             try {
-                writer.await(COMMIT_TIMEOUT, COMMIT_GRACE);
+                writer.await();
             } catch (ChunkException e) {
                 failure = e;
             }
-            if (failure == null && (writer.missed().isEmpty() || !isWorthMoving())) {
+            if (failure == null && !isWorthMoving()) {
                 if (writer.missed().isEmpty() || placer.settle(writer)) {
                     release();
+                    discardReadable();
                     return;
                 }
                 failure = new ChunkException(
                         ChunkError.STALE_EPOCH, "volume " + writer.volume().id() + " got other members");
                 placer.refreshMap();
+            }
+            if (readable == null && kept == null && writer.isReadableCode()) {
+                readable = writer;
             }
             move(failure);
             writer.commit();
@@ -161,14 +178,25 @@ final class PlacedExtent implements AutoCloseable {
      *
      * @param unused bytes at its end that are nobody's
      */
-    ExtentSlice slice(GroupId owner, long unused) {
-        long readable = (seal.isNone() ? length : SealedLayout.openLength(length)) - unused;
-        return new ExtentSlice(writer.extent(), writer.volume().id(), owner, length, 0, readable, seal);
+    ExtentSlice slice(long unused) {
+        return slice(writer, (seal.isNone() ? length : SealedLayout.openLength(length)) - unused);
+    }
+
+    private ExtentSlice slice(ExtentWriter written, long bytes) {
+        return new ExtentSlice(written.extent(), written.volume().id(), owner, length, 0, bytes, seal);
     }
 
     /** Deletes what was written in vain. */
     void discard() {
         writer.discard();
+        discardReadable();
+    }
+
+    private void discardReadable() {
+        if (readable != null) {
+            readable.discard();
+            readable = null;
+        }
     }
 
     private void release() {

@@ -23,8 +23,10 @@ public final class ReadOrder {
      *
      * @param index the member whose slot it is
      * @param complete whether it has every chunk it should have
+     * @param answers whether it is expected to answer in time
+     * @param remote whether it is in another process
      */
-    public record Copy(int index, Member.Place place, boolean complete) {}
+    public record Copy(int index, Member.Place place, boolean complete, boolean answers, boolean remote) {}
 
     private record Ranked(Copy copy, int rank) {}
 
@@ -37,16 +39,17 @@ public final class ReadOrder {
             ClusterMap map, Volume volume, Predicate<Member.Place> avoided, String location, long turn) {
         int width = volume.members().size();
         if (width == 1 && volume.members().getFirst().previous() == null) {
-            return List.of(copy(volume, 0));
+            Member only = volume.members().getFirst();
+            return List.of(rank(map, 0, only.place(), only, avoided, "").copy());
         }
         List<Ranked> ranked = new ArrayList<>(width);
         for (int i = 0; i < width; i++) {
             int index = (int) Math.floorMod(turn + i, (long) width);
             Member member = volume.members().get(index);
-            ranked.add(rank(map, copy(volume, index), member, avoided, location));
+            ranked.add(rank(map, index, member.place(), member, avoided, location));
             Member.Place previous = member.previous();
             if (previous != null) {
-                ranked.add(rank(map, new Copy(index, previous, false), null, avoided, location));
+                ranked.add(rank(map, index, previous, null, avoided, location));
             }
         }
         return ranked.stream()
@@ -55,26 +58,32 @@ public final class ReadOrder {
                 .toList();
     }
 
-    private static Copy copy(Volume volume, int index) {
-        Member member = volume.members().get(index);
-        return new Copy(index, member.place(), member.isCurrent());
-    }
-
     /** How many parts of a location are compared. */
     private static final int PARTS = 3;
 
     /** @param member null for a place that had the slot before */
     private static Ranked rank(
-            ClusterMap map, Copy copy, @Nullable Member member, Predicate<Member.Place> avoided, String location) {
-        Node node = map.nodes().get(copy.place().node());
-        Disk disk = map.disks().get(copy.place().disk());
+            ClusterMap map,
+            int index,
+            Member.Place place,
+            @Nullable Member member,
+            Predicate<Member.Place> avoided,
+            String location) {
+        Node node = map.nodes().get(place.node());
+        Disk disk = map.disks().get(place.disk());
         boolean answers = node != null
                 && node.state() == Node.State.UP
                 && disk != null
                 && disk.state() != Disk.State.FAILED
-                && !avoided.test(copy.place());
+                && !avoided.test(place);
         int likelihood = member == null ? 2 : member.isCurrent() ? 0 : member.isBehindFromTheStart() ? 3 : 1;
         int distance = node == null ? PARTS : distance(location, node.location());
+        Copy copy = new Copy(
+                index,
+                place,
+                likelihood == 0,
+                answers,
+                node != null && !node.address().isEmpty());
         return new Ranked(copy, ((answers ? 0 : 1) * 4 + likelihood) * (PARTS + 1) + distance);
     }
 

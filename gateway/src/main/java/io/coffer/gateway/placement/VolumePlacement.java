@@ -95,17 +95,18 @@ public final class VolumePlacement {
     private static int writableMembers(ClusterMap map, Volume volume, Predicate<Member.Place> avoided) {
         int writable = 0;
         for (Member member : volume.members()) {
-            Node node = map.nodes().get(member.node());
-            Disk disk = map.disks().get(member.disk());
-            if (node != null
-                    && node.state() == Node.State.UP
-                    && disk != null
-                    && disk.state() == Disk.State.HEALTHY
-                    && !avoided.test(member.place())) {
+            if (takesWrites(map, member.place()) && !avoided.test(member.place())) {
                 writable++;
             }
         }
         return writable;
+    }
+
+    /** Whether a disk takes writes, as far as the map says. */
+    public static boolean takesWrites(ClusterMap map, Member.Place place) {
+        Node node = map.nodes().get(place.node());
+        Disk disk = map.disks().get(place.disk());
+        return node != null && node.state() == Node.State.UP && disk != null && disk.state() == Disk.State.HEALTHY;
     }
 
     private static boolean isDraining(ClusterMap map, Volume volume) {

@@ -79,13 +79,14 @@ abstract class ObjectDataFixture {
             health,
             (volume, extent, index) -> repairs.add(volume.id().value() + "/" + index),
             "");
+    final ObjectReader reader = new ObjectReader(metadata, places, buffers);
     final ObjectWriter writer = new ObjectWriter(
             places,
+            reader,
             new DegradedWrites(metadata),
             InstantSource.system(),
             () -> random,
-            new ObjectWriter.Settings(1000, EXTENT_LIMIT, "default"));
-    final ObjectReader reader = new ObjectReader(metadata, places, buffers);
+            new ObjectWriter.Settings(1000, EXTENT_LIMIT, "replica-3"));
 
     @AfterEach
     void everyBufferIsGivenBack() {
@@ -226,7 +227,7 @@ abstract class ObjectDataFixture {
         Volume volume = new Volume(
                 new VolumeId(group.map().disks().size()),
                 1,
-                "default",
+                "replica-3",
                 new ProtectionScheme.Replicated(copies),
                 Volume.State.OPEN,
                 members);

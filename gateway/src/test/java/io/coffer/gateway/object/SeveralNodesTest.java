@@ -73,10 +73,11 @@ class SeveralNodesTest {
             maps, node -> Optional.of(store), health, new MissingChunks(node -> Optional.of(store)), "");
     private final ObjectWriter writer = new ObjectWriter(
             places,
+            new ObjectReader(metadata, places, buffers),
             new DegradedWrites(metadata),
             InstantSource.system(),
             () -> random,
-            new ObjectWriter.Settings(1000, EXTENT_LIMIT, "p"));
+            new ObjectWriter.Settings(1000, EXTENT_LIMIT, "replica-3"));
     private final ExtentReader reader = new ExtentReader(places, buffers);
 
     @AfterEach
@@ -98,7 +99,7 @@ class SeveralNodesTest {
         Volume volume = new Volume(
                 new VolumeId(group.map().volumes().size() + 1),
                 1,
-                "p",
+                "replica-3",
                 new ProtectionScheme.Replicated(3),
                 Volume.State.OPEN,
                 members);
@@ -341,7 +342,7 @@ class SeveralNodesTest {
                     only.members().get(i).place(),
                     true));
         }
-        group.given().volume(new Volume(only.id(), 2, "p", only.scheme(), only.state(), members));
+        group.given().volume(new Volume(only.id(), 2, "replica-3", only.scheme(), only.state(), members));
         maps.refresh();
         assertRead(slices, bytes);
     }

@@ -13,6 +13,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
+import io.coffer.common.io.BufferPool;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.Versioning;
@@ -24,6 +25,7 @@ import io.coffer.gateway.client.MemberHealth;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.object.ChunkPlaces;
+import io.coffer.gateway.object.ObjectReader;
 import io.coffer.gateway.object.ObjectWriter;
 import io.coffer.gateway.object.StoredBody;
 import io.coffer.gateway.payload.ObjectBody;
@@ -131,6 +133,7 @@ final class RepairSim {
                     "");
             this.writer = new ObjectWriter(
                     places,
+                    new ObjectReader(metadata, places, BufferPool.ofCount(BufferPool.DEFAULT_BUFFER_BYTES, 2)),
                     new DegradedWrites(metadata),
                     clock,
                     () -> random,
