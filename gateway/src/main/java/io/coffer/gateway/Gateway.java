@@ -39,6 +39,8 @@ import io.coffer.gateway.object.ChunkPlaces;
 import io.coffer.gateway.object.ObjectReader;
 import io.coffer.gateway.object.ObjectWriter;
 import io.coffer.gateway.object.RepairRequests;
+import io.coffer.gateway.object.StandInCoder;
+import io.coffer.gateway.object.StandInRounds;
 import io.coffer.gateway.placement.UsableSpace;
 import io.coffer.gateway.rewrap.KeyRewraps;
 import io.coffer.gateway.s3.MinioRequests;
@@ -70,6 +72,7 @@ public final class Gateway {
     private final ClusterMapCache maps;
     private final ObjectReader reader;
     private final ObjectWriter writer;
+    private final StandInCoder coder;
     private final DegradedWrites degraded;
     private final AccountKeys accounts;
     private final S3Settings settings;
@@ -145,6 +148,7 @@ public final class Gateway {
         this.degraded = new DegradedWrites(metadata);
         this.reader = new ObjectReader(metadata, places, parts.buffers());
         this.writer = new ObjectWriter(places, reader, degraded, metadata.births(), parts.random(), settings.writes());
+        this.coder = new StandInCoder(metadata, reader, writer, parts.random());
         BucketCache buckets = new BucketCache(metadata, clock);
         BucketDocuments documents = new BucketDocuments(metadata);
         AccountBlocks blocks = new AccountBlocks(metadata, clock);
@@ -239,6 +243,11 @@ public final class Gateway {
         return keys.isOffered() ? rewraps.start(self) : () -> {};
     }
 
+    /** Codes this gateway's share of the extents that were kept as copies, from now on. */
+    public AutoCloseable startCoding(NodeId self) {
+        return StandInRounds.start(self, metadata, maps, coder);
+    }
+
     /** Looks from now on whether the root keys can be used, and keeps them usable. */
     public AutoCloseable watchRootKeys() {
         return rootKeys.start();
@@ -261,6 +270,9 @@ public final class Gateway {
      * @param failedCopies that could not be read
      * @param degradedWrites that count without a member
      * @param reroutedWrites that went to another volume because a member failed
+     * @param rebuiltBytes of coded extents that reads computed from other chunks
+     * @param standIns extents that were kept as copies because no coded volume took them
+     * @param codedStandInBytes of such extents that were coded later
      * @param metadataRepeats calls to metadata groups that were made again
      * @param metadataUnanswered calls to metadata groups that were given up
      * @param rewrapScanned rows that were looked at for data keys to be wrapped anew
@@ -274,6 +286,9 @@ public final class Gateway {
             long failedCopies,
             long degradedWrites,
             long reroutedWrites,
+            long rebuiltBytes,
+            long standIns,
+            long codedStandInBytes,
             long metadataRepeats,
             long metadataUnanswered,
             long rewrapScanned,
@@ -288,6 +303,9 @@ public final class Gateway {
                 reader.failedCopies(),
                 degraded.writes(),
                 writer.reroutes(),
+                reader.rebuiltBytes(),
+                writer.standIns(),
+                coder.codedBytes(),
                 metadata.repeats(),
                 metadata.unanswered(),
                 rewraps.scanned(),

@@ -94,6 +94,16 @@ public record ClusterMap(
         return stored != null ? Optional.of(stored) : ProtectionPolicy.builtIn(name);
     }
 
+    /** The groups that hold objects, in ascending order. The map of a store of one process lists no groups, and it has one. */
+    public List<GroupId> bucketGroups() {
+        return groups.isEmpty()
+                ? List.of(GroupId.ONLY_BUCKETS)
+                : groups.keySet().stream()
+                        .filter(group -> !group.isSystem())
+                        .sorted()
+                        .toList();
+    }
+
     /** Lists ascend by id, so that equal maps have equal bytes. */
     public ValueMessages.ClusterMap toMessage() {
         ValueMessages.ClusterMap.Builder m =

@@ -119,6 +119,7 @@ final class GatewayProcess implements RoleProcess {
                     () -> notReady(metadata.watch().current()).isEmpty() ? Optional.of(true) : Optional.empty());
             opened.add(gateway.watchRootKeys());
             opened.add(gateway.startRewraps(node.identity().node()));
+            opened.add(gateway.startCoding(node.identity().node()));
             started = true;
         } finally {
             if (!started) {

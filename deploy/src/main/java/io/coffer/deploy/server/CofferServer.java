@@ -222,6 +222,7 @@ public final class CofferServer implements AutoCloseable {
             metrics.observe("admin", admin);
             open(gateway.watchRootKeys());
             open(gateway.startRewraps(identity.node()));
+            open(gateway.startCoding(identity.node()));
             started = true;
         } finally {
             if (!started) {

@@ -20,6 +20,18 @@ final class GatewayFigures {
             Figure.counter(
                     "coffer.reads.copies.failed", "Copies that could not be read", Gateway.Figures::failedCopies),
             Figure.counter(
+                    "coffer.reads.rebuilt.bytes",
+                    "Bytes of coded extents that reads computed from other chunks",
+                    Gateway.Figures::rebuiltBytes),
+            Figure.counter(
+                    "coffer.writes.standins",
+                    "Extents kept as copies because no coded volume took them",
+                    Gateway.Figures::standIns),
+            Figure.counter(
+                    "coffer.standins.coded.bytes",
+                    "Bytes of such extents that were coded later",
+                    Gateway.Figures::codedStandInBytes),
+            Figure.counter(
                     "coffer.writes.degraded", "Extents that count without a member", Gateway.Figures::degradedWrites),
             Figure.counter(
                     "coffer.writes.rerouted",

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /** Opens extents in the volumes that take them, and settles those that a member missed. Thread-safe. */
 final class ExtentPlacer {
@@ -171,9 +172,13 @@ final class ExtentPlacer {
         return Optional.empty();
     }
 
-    /** The next volume of a kind all of whose members take writes. */
-    Optional<Volume> chooseWhole(VolumeKind kind) throws RequestException {
-        return choose(kind.toString(), Set.of(), places.health()::avoidWrites, true, turns.getAndIncrement());
+    /** The next volume of a kind all of whose members have everything and take writes. */
+    Optional<Volume> chooseHealthy(VolumeKind kind) throws RequestException {
+        Set<VolumeId> inRepair = places.maps().get().volumes().values().stream()
+                .filter(volume -> !volume.members().stream().allMatch(Member::isCurrent))
+                .map(Volume::id)
+                .collect(Collectors.toSet());
+        return choose(kind.toString(), inRepair, places.health()::avoidWrites, true, turns.getAndIncrement());
     }
 
     /** Whether there is a volume all of whose members take writes. */

@@ -248,11 +248,18 @@ public final class ObjectReader {
                 more();
             }
             DataRun run = runs.get(nextRun);
-            Piece piece = switch (run) {
-                case DataRun.InlineRun inline ->
-                    new InlinePiece(inline.seal().isNone() ? inline.bytes().duplicate() : sealed().read(inline));
-                case DataRun.ExtentRun(ExtentSlice slice) -> new PooledPiece(cut(read(slice)));
-            };
+            Piece piece;
+            try {
+                piece = read(run);
+            } catch (IOException e) {
+                // During a long download a stand-in may have been coded, and its copies deleted.
+                if (!(run instanceof DataRun.ExtentRun(ExtentSlice slice)) || slice.standsInFor() == null) {
+                    throw e;
+                }
+                more();
+                run = runs.getFirst();
+                piece = read(run);
+            }
             int length = piece.bytes().remaining();
             done += length;
             inRun += length;
@@ -261,6 +268,14 @@ public final class ObjectReader {
                 inRun = 0;
             }
             return piece;
+        }
+
+        private Piece read(DataRun run) throws RequestException, IOException {
+            return switch (run) {
+                case DataRun.InlineRun inline ->
+                    new InlinePiece(inline.seal().isNone() ? inline.bytes().duplicate() : sealed().read(inline));
+                case DataRun.ExtentRun(ExtentSlice slice) -> new PooledPiece(cut(read(slice)));
+            };
         }
 
         /** Leaves in a buffer what may be sent of it; the rest is read again. */

@@ -21,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -42,6 +43,7 @@ public final class ObjectWriter {
     private final ExtentReader reader;
     private final Settings settings;
     private final long sealedRoom;
+    private final LongAdder standIns = new LongAdder();
 
     /**
      * @param inlineLimit the longest body that goes into metadata, in bytes
@@ -104,6 +106,15 @@ public final class ObjectWriter {
     /** Extents that were written again to another volume because a member failed, since the start. */
     public long reroutes() {
         return placer.moves();
+    }
+
+    /** Extents that were kept as copies because no coded volume took them, since the start. */
+    public long standIns() {
+        return standIns.sum();
+    }
+
+    ExtentPlacer placer() {
+        return placer;
     }
 
     /** The protection policy under which a bucket's bytes are stored. */
@@ -281,6 +292,7 @@ public final class ObjectWriter {
             List<ExtentSlice> slices = new ArrayList<>(extents.size());
             for (PlacedExtent extent : extents) {
                 slices.add(extent.slice(extent == extents.getLast() ? filled : 0));
+                standIns.add(extent.isStandIn() ? 1 : 0);
             }
             return new Payload.Extents(slices);
         }

@@ -4,6 +4,7 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
@@ -179,7 +180,13 @@ final class PlacedExtent implements AutoCloseable {
      * @param unused bytes at its end that are nobody's
      */
     ExtentSlice slice(long unused) {
-        return slice(writer, (seal.isNone() ? length : SealedLayout.openLength(length)) - unused);
+        ExtentSlice slice = slice(writer, (seal.isNone() ? length : SealedLayout.openLength(length)) - unused);
+        return isStandIn() ? slice.asStandInFor(destination.kind()) : slice;
+    }
+
+    /** Whether it is kept as copies although it should be coded. */
+    boolean isStandIn() {
+        return destination.standIn() != null && writer.volume().scheme() instanceof ProtectionScheme.Replicated;
     }
 
     private ExtentSlice slice(ExtentWriter written, long bytes) {
