@@ -15,6 +15,9 @@ public interface ChunkStore {
     /** Chunks deleted with one call. */
     int MAX_DELETES = 1000;
 
+    /** What a store says of a figure that it does not keep. */
+    long UNKNOWN = -1;
+
     /**
      * Reserves room for a chunk and opens a writer. A store in another process may not have answered yet when this returns: its refusal
      * comes with {@link ChunkWriter#opened} and with every later call.
@@ -87,4 +90,9 @@ public interface ChunkStore {
 
     /** The disk's state and space as it is now. */
     List<DiskStatus> disks() throws ChunkException;
+
+    /** About how many bytes the node has moved for requests of clients since it started, or {@link #UNKNOWN}. Repair yields to them. */
+    default long clientBytes() throws ChunkException {
+        return UNKNOWN;
+    }
 }

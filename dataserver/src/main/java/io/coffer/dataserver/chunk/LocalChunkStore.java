@@ -13,6 +13,7 @@ import io.coffer.common.chunk.LocatedChunk;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.trace.Work;
 import io.coffer.dataserver.format.ChunkKey;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ public final class LocalChunkStore implements OwnChunks {
     private final Map<VolumeId, Long> epochs = new ConcurrentHashMap<>();
 
     private final CorruptionListener corruptions;
+    private final LongAdder clientBytes = new LongAdder();
 
     /** A store that has nothing repaired. */
     public LocalChunkStore(Collection<ChunkDisk> disks) {
@@ -90,7 +93,20 @@ public final class LocalChunkStore implements OwnChunks {
 
     @Override
     public ChunkWriter create(ChunkDescriptor descriptor) throws ChunkException {
+        count(descriptor.length());
         return diskOf(descriptor.address()).create(descriptor);
+    }
+
+    /** A short access costs a disk about as much as a whole block does. Repair's own calls belong to no request. */
+    private void count(long bytes) {
+        if (!Work.current().request().isEmpty()) {
+            clientBytes.add(Math.max(bytes, BlockChecksums.BLOCK_SIZE));
+        }
+    }
+
+    @Override
+    public long clientBytes() {
+        return clientBytes.sum();
     }
 
     @Override
@@ -100,6 +116,7 @@ public final class LocalChunkStore implements OwnChunks {
 
     @Override
     public void read(ChunkAddress chunk, long offset, ByteBuffer target) throws ChunkException {
+        count(target.remaining());
         diskOf(chunk).reads().read(chunk, offset, target, null);
     }
 
@@ -108,6 +125,7 @@ public final class LocalChunkStore implements OwnChunks {
      * {@link BlockChecksums#piecesIn} of them.
      */
     public void read(ChunkAddress chunk, long offset, ByteBuffer target, int[] pieces) throws ChunkException {
+        count(target.remaining());
         diskOf(chunk).reads().read(chunk, offset, target, pieces);
     }
 
@@ -117,7 +135,9 @@ public final class LocalChunkStore implements OwnChunks {
      * @throws ChunkException NOT_FOUND, CORRUPT, DISK_FAILED, STALE_EPOCH
      */
     public LocatedChunk locate(ChunkAddress chunk) throws ChunkException {
-        return diskOf(chunk).reads().place(chunk);
+        LocatedChunk place = diskOf(chunk).reads().place(chunk);
+        count(place.length());
+        return place;
     }
 
     @Override

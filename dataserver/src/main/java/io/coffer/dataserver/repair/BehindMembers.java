@@ -4,7 +4,6 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
@@ -41,7 +40,7 @@ final class BehindMembers {
     /** A member's place in the cluster map. */
     record Slot(VolumeId volume, int index) {}
 
-    private record Candidate(Slot slot, DiskId disk, int liveCurrent, boolean fromTheStart) {}
+    private record Candidate(Slot slot, DiskId disk, int spare, boolean fromTheStart) {}
 
     /** @param atATime members that may be taken */
     BehindMembers(NodeId node, Ticker ticker, int atATime) {
@@ -69,11 +68,10 @@ final class BehindMembers {
                         .count()
                 > 1;
         Optional<Candidate> next = map.volumes().values().stream()
-                .filter(volume -> volume.scheme() instanceof ProtectionScheme.Replicated)
                 .flatMap(volume -> candidates(map, volume).stream())
                 .filter(candidate -> !retryNanos.containsKey(candidate.slot()) && !taken.containsKey(candidate.slot()))
                 .filter(candidate -> !severalDisks || leavesEnough(candidate.disk()))
-                .min(Comparator.comparingInt(Candidate::liveCurrent)
+                .min(Comparator.comparingInt(Candidate::spare)
                         .thenComparing(Candidate::fromTheStart)
                         .thenComparing(candidate -> taken.containsValue(candidate.disk()))
                         .thenComparing(candidate -> candidate.slot().volume())
@@ -104,14 +102,14 @@ final class BehindMembers {
 
     private List<Candidate> candidates(ClusterMap map, Volume volume) {
         int liveCurrent = (int) volume.members().stream()
-                .filter(member -> member.isCurrent() && isLive(map, member))
+                .filter(member -> member.isCurrent() && isLive(map, member.place()))
                 .count();
         return IntStream.range(0, volume.members().size())
                 .filter(index -> isOwnAndBehind(volume.members().get(index)))
                 .mapToObj(index -> new Candidate(
                         new Slot(volume.id(), index),
                         volume.members().get(index).disk(),
-                        liveCurrent,
+                        liveCurrent - volume.scheme().readQuorum(),
                         volume.members().get(index).isBehindFromTheStart()))
                 .toList();
     }
@@ -120,10 +118,10 @@ final class BehindMembers {
         return member.node().equals(node) && !member.isCurrent();
     }
 
-    /** Whether a member's node and disk work. */
-    static boolean isLive(ClusterMap map, Member member) {
-        Node holder = map.nodes().get(member.node());
-        Disk disk = map.disks().get(member.disk());
+    /** Whether a disk and its node work. */
+    static boolean isLive(ClusterMap map, Member.Place place) {
+        Node holder = map.nodes().get(place.node());
+        Disk disk = map.disks().get(place.disk());
         return holder != null && holder.state() == Node.State.UP && disk != null && disk.state() != Disk.State.FAILED;
     }
 }

@@ -89,7 +89,7 @@ final class CatchUp implements RepairStep {
             postpone("the map isn't up to date");
             return null;
         }
-        Comparison begun = new Comparison(parts.own(), parts.copier(), map, start, taken.index(), parts.copyThreads());
+        Comparison begun = new Comparison(parts, map, start, taken.index());
         comparison = begun;
         counted = 0;
         return begun;
@@ -97,16 +97,16 @@ final class CatchUp implements RepairStep {
 
     private Duration advance(Comparison current)
             throws ChunkException, MetadataUnavailableException, RefusedException, InterruptedException {
-        long budget = parts.bandwidth().available();
-        if (budget <= 0) {
-            return parts.bandwidth().untilAvailable();
+        RepairBudget.Grant grant = parts.budget().grant(parts.maps().get(), current.volume());
+        if (grant.bytes() <= 0) {
+            return parts.budget().pause();
         }
-        long begun = current.step(budget);
+        long begun = current.step(grant.bytes());
         MemberProgress now = current.progress();
         tally.copied(now.copiedBytes() - counted);
         counted = now.copiedBytes();
         if (begun >= 0) {
-            parts.bandwidth().use(begun);
+            parts.budget().use(grant, begun);
             progress = now;
             return Duration.ZERO;
         }

@@ -16,13 +16,14 @@ import io.coffer.common.io.PooledBuffer;
 import io.coffer.dataserver.chunk.OwnChunks;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Copies chunks of replicated volumes from other places to this node. Runs on the caller's thread and blocks. Thread-safe. */
+/** Writes chunks to this node for repair, and copies them from places that have the same bytes. Runs on the caller's thread and blocks. Thread-safe. */
 final class ChunkCopier {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkCopier.class);
 
@@ -48,6 +49,8 @@ final class ChunkCopier {
         COPIED,
         /** The source has no such chunk. */
         ABSENT,
+        /** Too little of a coded extent can be had now, but it was never acknowledged or is being deleted: see {@link Completeness#isNotOwed}. */
+        NOT_OWED,
         /** The source may have it and can't be read now. */
         UNREADABLE
     }
@@ -55,6 +58,7 @@ final class ChunkCopier {
     /** @param bytes that were copied */
     record Outcome(Result result, long bytes) {
         static final Outcome ABSENT = new Outcome(Result.ABSENT, 0);
+        static final Outcome NOT_OWED = new Outcome(Result.NOT_OWED, 0);
         static final Outcome UNREADABLE = new Outcome(Result.UNREADABLE, 0);
     }
 
@@ -70,13 +74,13 @@ final class ChunkCopier {
      * @throws ChunkException if this node's disk can't take it
      */
     Outcome copy(Volume volume, ChunkSource source, int index, ExtentId extent) throws ChunkException {
+        Optional<ChunkDescriptor> found;
         try {
-            ChunkStore store = reached(source);
-            Optional<ChunkDescriptor> found = find(store, source.chunk(volume, extent));
-            return found.isPresent() ? copy(volume, source, index, found.get()) : Outcome.ABSENT;
-        } catch (SourceException e) {
-            return unreadable(extent, source, e);
+            found = find(volume, source, extent);
+        } catch (ChunkException e) {
+            return unreadable(extent, source, new SourceException(e));
         }
+        return found.isPresent() ? copy(volume, source, index, found.get()) : Outcome.ABSENT;
     }
 
     /** A node that is away would say so for each of its chunks. */
@@ -98,16 +102,17 @@ final class ChunkCopier {
         }
     }
 
-    private static Optional<ChunkDescriptor> find(ChunkStore store, ChunkAddress source) throws SourceException {
-        try {
-            return store.list(source.disk(), before(source.extent()), Long.MAX_VALUE, PAGE_OF_ONE_EXTENT).stream()
-                    .filter(chunk -> chunk.address().extent().equals(source.extent())
-                            && chunk.address().volume().equals(source.volume())
-                            && chunk.address().index() == source.index())
-                    .findFirst();
-        } catch (ChunkException e) {
-            throw new SourceException(e);
-        }
+    /**
+     * What a source knows of its chunk of an extent; empty if it has none.
+     *
+     * @throws ChunkException if the source can't be asked
+     */
+    Optional<ChunkDescriptor> find(Volume volume, ChunkSource source, ExtentId extent) throws ChunkException {
+        return store(source).list(source.place().disk(), before(extent), Long.MAX_VALUE, PAGE_OF_ONE_EXTENT).stream()
+                .filter(chunk -> chunk.address().extent().equals(extent)
+                        && chunk.address().volume().equals(volume.id())
+                        && chunk.address().index() == source.index())
+                .findFirst();
     }
 
     /** The id just below, so that a page behind it begins with the extent. */
@@ -127,13 +132,55 @@ final class ChunkCopier {
         ChunkDescriptor descriptor = new ChunkDescriptor(target, found.scheme(), found.length(), found.extentLength());
         try {
             ChunkStore store = reached(source);
-            try (ChunkWriter writer = own.replace(descriptor)) {
-                int[] checksums = copy(store, source.chunk(volume, extent), found.length(), writer);
-                writer.commit(checksums).get();
-                return new Outcome(Result.COPIED, found.length());
-            }
+            return write(descriptor, pieces, 1, (offset, buffers) -> {
+                read(store, source.chunk(volume, extent), offset, buffers[0].duplicate());
+                return true;
+            });
         } catch (SourceException e) {
             return e.isAbsent() ? Outcome.ABSENT : unreadable(extent, source, e);
+        }
+    }
+
+    /** Where the bytes of a chunk come from. */
+    @FunctionalInterface
+    interface Pieces<E extends Exception> {
+        /**
+         * Puts the piece at an offset into the first buffer, and leaves its position and limit as they are.
+         *
+         * @param buffers each as long as the piece
+         * @return false if it can't be had
+         */
+        boolean fill(long offset, ByteBuffer[] buffers) throws E;
+    }
+
+    /**
+     * Writes a chunk piece by piece, over whatever is there. It counts only when all pieces came.
+     *
+     * @param count of the buffers that the source works with
+     * @throws ChunkException if this node's disk can't take it
+     */
+    <E extends Exception> Outcome write(ChunkDescriptor chunk, BufferPool pool, int count, Pieces<E> source)
+            throws ChunkException, E {
+        try (ChunkWriter writer = own.replace(chunk)) {
+            BlockChecksums checksums = new BlockChecksums();
+            List<PooledBuffer> pooled = pool.acquire(count, BUFFER_TIMEOUT);
+            try {
+                ByteBuffer[] buffers = pooled.stream().map(PooledBuffer::buffer).toArray(ByteBuffer[]::new);
+                for (long offset = 0; offset < chunk.length(); offset += pool.bufferBytes()) {
+                    for (ByteBuffer buffer : buffers) {
+                        buffer.clear().limit((int) Math.min(pool.bufferBytes(), chunk.length() - offset));
+                    }
+                    if (!source.fill(offset, buffers)) {
+                        return Outcome.UNREADABLE;
+                    }
+                    checksums.update(buffers[0].duplicate());
+                    writer.write(buffers[0]);
+                }
+            } finally {
+                pooled.forEach(PooledBuffer::close);
+            }
+            writer.commit(checksums.result()).get();
+            return new Outcome(Result.COPIED, chunk.length());
         } catch (ExecutionException e) {
             throw e.getCause() instanceof ChunkException known
                     ? known
@@ -144,23 +191,6 @@ final class ChunkCopier {
             Thread.currentThread().interrupt();
             throw new ChunkException(ChunkError.UNAVAILABLE, "interrupted", e);
         }
-    }
-
-    /** Returns the checksums of what was copied. */
-    private int[] copy(ChunkStore store, ChunkAddress from, long length, ChunkWriter to)
-            throws SourceException, ChunkException, BuffersExhaustedException, InterruptedException {
-        BlockChecksums checksums = new BlockChecksums();
-        try (PooledBuffer pooled = pieces.acquire(BUFFER_TIMEOUT)) {
-            ByteBuffer piece = pooled.buffer();
-            for (long offset = 0; offset < length; offset += piece.capacity()) {
-                piece.clear().limit((int) Math.min(piece.capacity(), length - offset));
-                read(store, from, offset, piece);
-                piece.flip();
-                checksums.update(piece.duplicate());
-                to.write(piece);
-            }
-        }
-        return checksums.result();
     }
 
     private static void read(ChunkStore store, ChunkAddress source, long offset, ByteBuffer piece)

@@ -1,16 +1,18 @@
 package io.coffer.dataserver.repair;
 
 import io.coffer.common.chunk.ChunkAddress;
+import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a damaged or missing copy of a chunk again, from another place that has it. For replicated volumes. Runs on the caller's thread and
+ * Writes a damaged or missing chunk again, from another copy or from the other chunks of its code. Runs on the caller's thread and
  * blocks. Thread-safe.
  */
 final class ChunkRepair {
@@ -28,24 +30,29 @@ final class ChunkRepair {
         REPAIRED,
         /** It was said to be missing, and is there. */
         NOT_MISSING,
-        /** No other place has the chunk: it was deleted, or never finished. */
+        /** No other place has the chunk, or too few have those of its code: it was deleted, never finished, or is lost. */
         GONE,
         /** A place that may have it can't be read now, or the disk here can't take it now; worth trying again. */
         NOT_NOW,
-        /** The disk isn't that member of the volume any more, or the volume isn't replicated. */
+        /** The disk isn't that member of the volume any more. */
         NOT_OURS
     }
 
     /** @param damaged whether the copy that is here is no good; else there should be none */
-    Result repair(ChunkAddress chunk, boolean damaged) {
+    Result repair(ChunkAddress chunk, boolean damaged, RepairBudget.Grant grant) {
         Volume volume = parts.maps().get().volumes().get(chunk.volume());
-        if (volume == null || !isMember(volume, chunk) || !(volume.scheme() instanceof ProtectionScheme.Replicated)) {
+        if (volume == null || !isMember(volume, chunk)) {
             return Result.NOT_OURS;
         }
         ChunkAddress now =
                 new ChunkAddress(chunk.disk(), chunk.volume(), volume.epoch(), chunk.extent(), chunk.index());
         try {
-            return !damaged && parts.own().has(now) ? Result.NOT_MISSING : copy(volume, now);
+            if (!damaged && parts.own().has(now)) {
+                return Result.NOT_MISSING;
+            }
+            return volume.scheme() instanceof ProtectionScheme.Replicated
+                    ? copy(volume, now, grant)
+                    : rebuild(volume, now, grant);
         } catch (ChunkException e) {
             LOG.debug("repair of extent {} on disk {} failed: {}", chunk.extent(), chunk.disk(), e.getMessage());
             return Result.NOT_NOW;
@@ -57,14 +64,14 @@ final class ChunkRepair {
                 && volume.members().get(chunk.index()).disk().equals(chunk.disk());
     }
 
-    private Result copy(Volume volume, ChunkAddress chunk) throws ChunkException {
+    private Result copy(Volume volume, ChunkAddress chunk, RepairBudget.Grant grant) throws ChunkException {
         List<ChunkSource> lacking = new ArrayList<>();
         boolean unreadable = false;
         for (ChunkSource source : ChunkSource.of(volume, chunk.index())) {
             ChunkCopier.Outcome outcome = parts.copier().copy(volume, source, chunk.index(), chunk.extent());
             switch (outcome.result()) {
                 case COPIED -> {
-                    parts.bandwidth().use(outcome.bytes());
+                    parts.budget().use(grant, outcome.bytes());
                     LOG.info(
                             "extent {} of volume {} repaired from disk {}",
                             chunk.extent(),
@@ -73,11 +80,47 @@ final class ChunkRepair {
                     lacking.forEach(other -> tell(volume, chunk, other));
                     return Result.REPAIRED;
                 }
-                case UNREADABLE -> unreadable = true;
+                case UNREADABLE, NOT_OWED -> unreadable = true;
                 case ABSENT -> lacking.add(source);
             }
         }
         return unreadable ? Result.NOT_NOW : Result.GONE;
+    }
+
+    /** Any other chunk of the extent tells its length. */
+    private Result rebuild(Volume volume, ChunkAddress chunk, RepairBudget.Grant grant) throws ChunkException {
+        boolean unreadable = false;
+        for (ChunkSource source : ChunkSource.of(volume, chunk.index())) {
+            Optional<ChunkDescriptor> found = Optional.empty();
+            try {
+                found = parts.copier().find(volume, source, chunk.extent());
+            } catch (ChunkException e) {
+                unreadable = true;
+            }
+            if (found.isPresent()) {
+                return rebuild(volume, chunk, found.get().extentLength(), grant);
+            }
+        }
+        return unreadable ? Result.NOT_NOW : Result.GONE;
+    }
+
+    private Result rebuild(Volume volume, ChunkAddress chunk, long extentLength, RepairBudget.Grant grant)
+            throws ChunkException {
+        ChunkCopier.Outcome outcome =
+                parts.rebuilder().rebuild(parts.maps().get(), volume, chunk.index(), chunk.extent(), extentLength);
+        return switch (outcome.result()) {
+            case COPIED -> {
+                parts.budget().use(grant, extentLength);
+                LOG.info(
+                        "chunk {} of extent {} in volume {} was rebuilt",
+                        chunk.index(),
+                        chunk.extent(),
+                        volume.id().value());
+                yield Result.REPAIRED;
+            }
+            case UNREADABLE, NOT_OWED -> Result.NOT_NOW;
+            case ABSENT -> Result.GONE;
+        };
     }
 
     /** Another member that should have the chunk lacks it, too. */

@@ -1,6 +1,7 @@
 package io.coffer.dataserver.repair;
 
 import io.coffer.common.chunk.ChunkAddress;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
@@ -28,6 +29,11 @@ record ChunkSource(int index, Member.Place place) {
         }
         sources.addAll(previous);
         return sources;
+    }
+
+    /** Whether its node and disk work, as far as the map says. */
+    boolean isLive(ClusterMap map) {
+        return BehindMembers.isLive(map, place);
     }
 
     /** Whether it counts as having everything. */

@@ -12,6 +12,7 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MemberProgress;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.metadata.cluster.MarksReply;
@@ -21,12 +22,11 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt of a member that is behind to get what it lacks. It fences the other places with the volume's epoch, so that what they list
- * is all that was ever acknowledged under older ones, then copies what is missing here. Used by one thread.
+ * is all that was ever acknowledged under older ones, then copies or rebuilds what is missing here. Used by one thread.
  *
  * <p>It knows everything once it has gone through one current member: every acknowledged extent is on all current members, or is
  * one that has marked those it missed, and a mark since {@link #marks} refuses what this attempt says in the end. Where no member
@@ -40,8 +40,12 @@ final class Comparison {
     /** Chunks that are copied at a time: most of a short one's time is spent waiting for the network and for syncs. */
     static final int COPIES_AT_A_TIME = 32;
 
+    /** Once everything is known, no more places than these are gone through: a wide code has some twenty that list the same. */
+    private static final int ENOUGH_PLACES = 4;
+
     private final OwnChunks own;
     private final ChunkCopier copier;
+    private final ChunkRebuilder rebuilder;
     private final ClusterMap map;
     private final Volume volume;
     private final long marks;
@@ -72,11 +76,11 @@ final class Comparison {
     /**
      * @param start what GetMemberMarks answered
      * @param map by which places are given up; it may be older or newer
-     * @param threads that copy
      */
-    Comparison(OwnChunks own, ChunkCopier copier, ClusterMap map, MarksReply start, int index, Executor threads) {
-        this.own = own;
-        this.copier = copier;
+    Comparison(RepairParts parts, ClusterMap map, MarksReply start, int index) {
+        this.own = parts.own();
+        this.copier = parts.copier();
+        this.rebuilder = parts.rebuilder();
         this.map = map;
         this.volume = start.volume();
         this.marks = start.marks();
@@ -84,7 +88,7 @@ final class Comparison {
         this.mine = volume.members().get(index);
         this.sources = new ArrayList<>(ChunkSource.of(volume, index));
         sources.sort(Comparator.comparingInt(this::rank));
-        this.copies = new Pipeline<>(threads, COPIES_AT_A_TIME, this::ended);
+        this.copies = new Pipeline<>(parts.copyThreads(), COPIES_AT_A_TIME, this::ended);
     }
 
     /** Those that answer and have everything first. */
@@ -169,7 +173,7 @@ final class Comparison {
     /**
      * Begins to copy what is missing, about so many bytes of it and not more than a page.
      *
-     * @return the bytes of the chunks whose copies were begun, or -1 when the attempt is over
+     * @return the bytes that will be read for the chunks that were begun, or -1 when the attempt is over
      * @throws ChunkException if this node's disk can't take it, or the volume has a newer epoch
      */
     long step(long budgetBytes) throws ChunkException {
@@ -178,7 +182,7 @@ final class Comparison {
         }
         // Once it is known, other current members may still have what should have been on the first, too; nobody waits
         // for them.
-        while (known && turn < sources.size() && !(isCurrent(sources.get(turn)) && isUp(sources.get(turn)))) {
+        while (known && turn < sources.size() && !isWorthAnotherLook(sources.get(turn))) {
             turn++;
         }
         if (turn == sources.size()) {
@@ -186,6 +190,10 @@ final class Comparison {
             return -1;
         }
         return stepIn(sources.get(turn), budgetBytes);
+    }
+
+    private boolean isWorthAnotherLook(ChunkSource source) {
+        return isCurrent(source) && isUp(source) && complete.size() < ENOUGH_PLACES;
     }
 
     private long stepIn(ChunkSource source, long budgetBytes) throws ChunkException {
@@ -263,11 +271,14 @@ final class Comparison {
             return 0;
         }
         copies.add(() -> copy(source, chunk));
-        return Math.max(1, chunk.length());
+        return Math.max(1, chunk.extentLength());
     }
 
     /** On a thread of the copies: it changes nothing here. */
     private ChunkCopier.Outcome copy(ChunkSource listed, ChunkDescriptor chunk) throws ChunkException {
+        if (volume.scheme() instanceof ProtectionScheme.ErasureCoded) {
+            return rebuilder.rebuild(map, volume, index, chunk.address().extent(), chunk.extentLength());
+        }
         ChunkCopier.Outcome outcome = copier.copy(volume, listed, index, chunk);
         for (int i = 0; i < sources.size() && outcome.result() == ChunkCopier.Result.UNREADABLE; i++) {
             ChunkSource other = sources.get(i);

@@ -37,6 +37,18 @@ final class Completeness {
                 || wholeSlots(volume, index, findings.compared()) >= slotsInEveryQuorum(volume);
     }
 
+    /**
+     * Whether a member need not have an extent, because it was never acknowledged or is being deleted. That is so if a current member lacks it, or
+     * so many slots that have lost nothing that every write quorum has one of them.
+     *
+     * @param index of the member, which lacks it itself
+     * @param lacking places that have said so after they were fenced
+     */
+    static boolean isNotOwed(Volume volume, int index, Set<ChunkSource> lacking) {
+        return lacking.stream().anyMatch(source -> source.isCurrent(volume))
+                || wholeSlots(volume, index, lacking) >= slotsInEveryQuorum(volume);
+    }
+
     private static int slotsInEveryQuorum(Volume volume) {
         return volume.scheme().width() - volume.scheme().writeQuorum() + 1;
     }

@@ -6,7 +6,6 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkPage;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
-import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
@@ -141,8 +140,7 @@ final class CrossCheck implements RepairStep {
         Member member = volume.members().get(index);
         return member.isCurrent()
                 && member.node().equals(parts.node())
-                && member.disk().equals(disk)
-                && volume.scheme() instanceof ProtectionScheme.Replicated;
+                && member.disk().equals(disk);
     }
 
     private Optional<Check> next(ClusterMap map) {

@@ -1,5 +1,8 @@
 package io.coffer.dataserver.repair;
 
+import io.coffer.common.chunk.ChunkAddress;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Volume;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -34,8 +37,17 @@ final class QueuedRepairs implements RepairStep {
 
     @Override
     public Duration step() {
-        if (parts.bandwidth().available() <= 0) {
-            return parts.bandwidth().untilAvailable();
+        Optional<ChunkAddress> due = queue.peek();
+        if (due.isEmpty()) {
+            return IDLE;
+        }
+        ClusterMap map = parts.maps().get();
+        Volume volume = map.volumes().get(due.get().volume());
+        RepairBudget.Grant grant = volume == null
+                ? new RepairBudget.Grant(1, true)
+                : parts.budget().grant(map, volume);
+        if (grant.bytes() <= 0) {
+            return parts.budget().pause();
         }
         if (!free.tryAcquire()) {
             return BUSY;
@@ -45,14 +57,14 @@ final class QueuedRepairs implements RepairStep {
             free.release();
             return IDLE;
         }
-        parts.copyThreads().execute(() -> repair(next.get()));
+        parts.copyThreads().execute(() -> repair(next.get(), grant));
         return Duration.ZERO;
     }
 
-    private void repair(RepairQueue.Entry entry) {
+    private void repair(RepairQueue.Entry entry, RepairBudget.Grant grant) {
         ChunkRepair.Result result = ChunkRepair.Result.NOT_NOW;
         try {
-            result = repair.repair(entry.chunk(), entry.damaged());
+            result = repair.repair(entry.chunk(), entry.damaged(), grant);
         } catch (RuntimeException e) {
             LOG.error("repair of extent {} failed with a bug", entry.chunk().extent(), e);
         } finally {
@@ -64,8 +76,8 @@ final class QueuedRepairs implements RepairStep {
     private void settle(RepairQueue.Entry entry, ChunkRepair.Result result) {
         switch (result) {
             case REPAIRED -> tally.repaired();
-            case GONE -> countFailure(entry, "no other disk has it");
-            case NOT_OURS -> countFailure(entry, "its volume is elsewhere, or has no copies");
+            case GONE -> countFailure(entry, "too little of it is on other disks");
+            case NOT_OURS -> countFailure(entry, "its volume is elsewhere");
             case NOT_NOW -> {
                 countFailure(entry, "it is tried again until it can be read elsewhere and written here");
                 queue.retry(entry);

@@ -34,6 +34,9 @@ public final class RepairEngine {
     /** Of a chunk, while it is copied. */
     private static final int PIECE_BYTES = 256 << 10;
 
+    /** Pieces of all rebuilds together, 48 MiB: 32 chunks of {@code ec-4+2} at a time, or 8 of the widest code. */
+    private static final int REBUILD_PIECES = 192;
+
     /** Copies under way at a time. With so many threads, copies from a node that hangs hold up no others. */
     static final int MAX_COPIES = MEMBERS_AT_A_TIME * Comparison.COPIES_AT_A_TIME + QueuedRepairs.AT_A_TIME;
 
@@ -68,7 +71,7 @@ public final class RepairEngine {
     /**
      * How much it may do.
      *
-     * @param bytesPerSecond copied to this node
+     * @param bytesPerSecond that are read for this node while repair yields to clients; a coded chunk costs as many bytes as its extent has
      * @param crossCheckPeriod in which each member is compared with the others once
      */
     public record Pace(long bytesPerSecond, Duration crossCheckPeriod) {
@@ -81,14 +84,20 @@ public final class RepairEngine {
 
     /** @param queue of single chunks, to which anybody may add */
     public RepairEngine(Surroundings surroundings, Pace pace, RepairQueue queue) {
+        ChunkCopier copier =
+                new ChunkCopier(surroundings.own(), surroundings.stores(), BufferPool.ofCount(PIECE_BYTES, MAX_COPIES));
         this.parts = new RepairParts(
                 surroundings.node(),
                 surroundings.own(),
                 surroundings.stores(),
-                new ChunkCopier(surroundings.own(), surroundings.stores(), BufferPool.ofCount(PIECE_BYTES, MAX_COPIES)),
+                copier,
+                new ChunkRebuilder(copier, BufferPool.ofCount(PIECE_BYTES, REBUILD_PIECES)),
                 surroundings.maps(),
                 surroundings.group(),
-                new Bandwidth(pace.bytesPerSecond(), surroundings.ticker()),
+                new RepairBudget(
+                        new Bandwidth(pace.bytesPerSecond(), surroundings.ticker()),
+                        surroundings.stores(),
+                        surroundings.ticker()),
                 surroundings.copyThreads(),
                 surroundings.ticker());
         this.queue = queue;

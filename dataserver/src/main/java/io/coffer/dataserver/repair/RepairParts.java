@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * @param own this node's chunks
  * @param stores those of all nodes
  * @param maps the newest cluster map that is known
- * @param bandwidth what may be copied, by all of them together
+ * @param budget what may be read, by all of them together
  * @param copyThreads that wait for disks and other nodes
  */
 record RepairParts(
@@ -23,8 +23,9 @@ record RepairParts(
         OwnChunks own,
         ChunkStores stores,
         ChunkCopier copier,
+        ChunkRebuilder rebuilder,
         Supplier<ClusterMap> maps,
         SystemGroup group,
-        Bandwidth bandwidth,
+        RepairBudget budget,
         Executor copyThreads,
         Ticker ticker) {}

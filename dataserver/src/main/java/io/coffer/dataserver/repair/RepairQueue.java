@@ -97,12 +97,16 @@ public final class RepairQueue implements CorruptionListener {
         return true;
     }
 
+    /** The next chunk that is due; it stays in the queue. */
+    synchronized Optional<ChunkAddress> peek() {
+        return waiting.isEmpty() || waiting.first().dueNanos() > now()
+                ? Optional.empty()
+                : Optional.of(waiting.first().chunk());
+    }
+
     /** Takes the next one that is due, for {@link #done} or {@link #retry}. */
     synchronized Optional<Entry> take() {
-        if (waiting.isEmpty() || waiting.first().dueNanos() > now()) {
-            return Optional.empty();
-        }
-        return Optional.ofNullable(waiting.pollFirst());
+        return peek().isEmpty() ? Optional.empty() : Optional.ofNullable(waiting.pollFirst());
     }
 
     synchronized void done(Entry entry) {

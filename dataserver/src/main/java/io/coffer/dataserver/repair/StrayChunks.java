@@ -235,7 +235,7 @@ public final class StrayChunks implements RepairStep {
                         new ChunkException(ChunkError.UNAVAILABLE, "node " + member.node() + " can't be reached"));
         ChunkAddress current =
                 new ChunkAddress(member.disk(), volume.id(), volume.epoch(), chunk.extent(), chunk.index());
-        return store.has(current) && (volume.members().size() > 1 || isReadable(store, current, descriptor.length()));
+        return store.has(current) && (volume.scheme().losses() > 0 || isReadable(store, current, descriptor.length()));
     }
 
     private static boolean isReadable(ChunkStore store, ChunkAddress chunk, long length) throws ChunkException {

@@ -380,7 +380,9 @@ final class ServerConnection implements FrameReceiver {
                 null,
                 disks.getRequest(),
                 disks.getTimeoutMillis(),
-                () -> ChunkCodec.encodeStatuses(service.store().disks()));
+                () -> ChunkCodec.encodeStatuses(service.store().disks()).toBuilder()
+                        .setClientBytes(service.store().clientBytes())
+                        .build());
     }
 
     private void fence(int stream, ChunkMessages.Fence fence) throws ProtocolException {

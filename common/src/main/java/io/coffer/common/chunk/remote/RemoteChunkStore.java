@@ -31,6 +31,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -316,13 +317,22 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
 
     @Override
     public List<DiskStatus> disks() throws ChunkException {
+        return askDisks(ChunkCodec::decode);
+    }
+
+    @Override
+    public long clientBytes() throws ChunkException {
+        return askDisks(disks -> disks.hasClientBytes() ? disks.getClientBytes() : UNKNOWN);
+    }
+
+    private <T> T askDisks(Function<ChunkMessages.DiskList, T> wanted) throws ChunkException {
         return call(
                 FrameType.DISKS,
                 ChunkMessages.Disks.newBuilder()
                         .setTimeoutMillis(readMillis())
                         .setRequest(Work.current().request())
                         .build(),
-                answer -> ChunkCodec.decode(ChunkMessages.DiskList.parseFrom(answer)),
+                answer -> wanted.apply(ChunkMessages.DiskList.parseFrom(answer)),
                 client.options().readTimeout());
     }
 

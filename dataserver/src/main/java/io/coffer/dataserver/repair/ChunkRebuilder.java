@@ -1,0 +1,229 @@
+package io.coffer.dataserver.repair;
+
+import io.coffer.common.chunk.ChunkDescriptor;
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.erasure.ErasureCode;
+import io.coffer.common.erasure.Striping;
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.io.BufferPool;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes a chunk of an erasure-coded volume for this node. It copies the chunk from the disk that had the slot before if that one answers, and
+ * else computes it piece by piece from the chunks of other slots. Runs on the caller's thread and blocks. Thread-safe.
+ *
+ * <p>Too few chunks are not always a loss: a write that failed and a deletion under way leave such rests. Only places that have answered,
+ * after they were fenced, count as proof of that.
+ */
+final class ChunkRebuilder {
+    private static final Logger LOG = LoggerFactory.getLogger(ChunkRebuilder.class);
+
+    private final ChunkCopier copier;
+    private final BufferPool pieces;
+
+    /** @param pieces a rebuild takes two more than its code has data chunks, all at once */
+    ChunkRebuilder(ChunkCopier copier, BufferPool pieces) {
+        this.copier = copier;
+        this.pieces = pieces;
+    }
+
+    /**
+     * Writes the chunk of a member of this node, over whatever is there.
+     *
+     * @param map says which places are worth asking first
+     * @throws ChunkException if this node's disk can't take it
+     */
+    ChunkCopier.Outcome rebuild(ClusterMap map, Volume volume, int index, ExtentId extent, long extentLength)
+            throws ChunkException {
+        Job job = new Job(map, volume, index, extent, extentLength);
+        ChunkCopier.Outcome outcome = job.new Attempt().run();
+        if (outcome.result() == ChunkCopier.Result.COPIED) {
+            return outcome;
+        }
+        // A write under an older epoch may still be arriving where the chunk was missed. Behind the fence it has
+        // arrived or never will.
+        Set<ChunkSource> fenced = job.fence();
+        Job.Attempt again = job.new Attempt();
+        outcome = again.run();
+        return outcome.result() == ChunkCopier.Result.COPIED ? outcome : again.verdict(fenced);
+    }
+
+    private final class Job {
+        private final ClusterMap map;
+        private final Volume volume;
+        private final ProtectionScheme.ErasureCoded scheme;
+        private final int index;
+        private final ExtentId extent;
+        private final ChunkDescriptor chunk;
+
+        /** The most promising first. */
+        private final List<ChunkSource> sources;
+
+        Job(ClusterMap map, Volume volume, int index, ExtentId extent, long extentLength) {
+            this.map = map;
+            this.volume = volume;
+            this.scheme = (ProtectionScheme.ErasureCoded) volume.scheme();
+            this.index = index;
+            this.extent = extent;
+            this.chunk = new ChunkDescriptor(
+                    new ChunkSource(index, volume.members().get(index).place()).chunk(volume, extent),
+                    scheme,
+                    new Striping(extentLength, scheme.data()).chunkLength(),
+                    extentLength);
+            this.sources = new ArrayList<>(ChunkSource.of(volume, index));
+            // Extents begin at different places, so that all members share the reads.
+            Collections.rotate(sources, Math.floorMod(extent.low(), sources.size()));
+            sources.sort(Comparator.comparingInt(
+                    source -> (source.isLive(map) ? 0 : 2) + (source.isCurrent(volume) ? 0 : 1)));
+        }
+
+        Set<ChunkSource> fence() {
+            Set<ChunkSource> fenced = new HashSet<>();
+            for (ChunkSource source : sources) {
+                try {
+                    copier.store(source).fence(source.place().disk(), volume.id(), volume.epoch());
+                    fenced.add(source);
+                } catch (ChunkException e) {
+                    LOG.debug("disk {} isn't fenced: {}", source.place().disk(), e.getMessage());
+                }
+            }
+            return fenced;
+        }
+
+        /** One try, in which each place may fail once. */
+        private final class Attempt {
+            private final List<ChunkSource> untried = new ArrayList<>(sources);
+
+            /** Of distinct slots; they have delivered every piece that they were asked for. */
+            private final List<ChunkSource> delivering = new ArrayList<>();
+
+            private final Set<ChunkSource> lacking = new HashSet<>();
+            private boolean unanswered;
+
+            ChunkCopier.Outcome run() throws ChunkException {
+                Optional<ChunkSource> previous = sources.stream()
+                        .filter(source -> source.index() == index)
+                        .findFirst();
+                previous.ifPresent(untried::remove);
+                boolean copyFirst = previous.isPresent() && previous.get().isLive(map);
+                ChunkCopier.Outcome outcome = copyFirst ? copy(previous.get()) : compute();
+                if (outcome.result() == ChunkCopier.Result.COPIED || previous.isEmpty()) {
+                    return outcome;
+                }
+                return copyFirst ? compute() : copy(previous.get());
+            }
+
+            private ChunkCopier.Outcome copy(ChunkSource previous) throws ChunkException {
+                ChunkCopier.Outcome outcome = copier.copy(volume, previous, index, chunk);
+                if (outcome.result() == ChunkCopier.Result.ABSENT) {
+                    lacking.add(previous);
+                }
+                unanswered |= outcome.result() == ChunkCopier.Result.UNREADABLE;
+                return outcome;
+            }
+
+            private ChunkCopier.Outcome compute() throws ChunkException {
+                return copier.write(chunk, pieces, scheme.data() + 2, this::compute);
+            }
+
+            /** The first buffer gets the piece, the second is for the witness, and the others are for the sources. */
+            private boolean compute(long offset, ByteBuffer[] buffers) {
+                ByteBuffer[] cells = Arrays.copyOfRange(buffers, 2, buffers.length);
+                for (int i = 0; i < cells.length; ) {
+                    if (i == delivering.size()) {
+                        Optional<ChunkSource> next = nextSlot(source -> true);
+                        if (next.isEmpty()) {
+                            return false;
+                        }
+                        delivering.add(next.get());
+                    }
+                    if (read(delivering.get(i), offset, cells[i])) {
+                        i++;
+                    } else {
+                        delivering.remove(i);
+                    }
+                }
+                int[] indexes = delivering.stream().mapToInt(ChunkSource::index).toArray();
+                boolean isLast = offset + buffers[0].remaining() == chunk.length();
+                if (isLast && !agreesWithWitness(indexes, cells, offset, buffers)) {
+                    return false;
+                }
+                ErasureCode.of(scheme).rebuild(indexes, cells, index, buffers[0]);
+                return true;
+            }
+
+            /** Computes the last piece of one more chunk, which has the padding, and compares it with what that chunk holds. */
+            private boolean agreesWithWitness(int[] indexes, ByteBuffer[] cells, long offset, ByteBuffer[] buffers) {
+                Optional<ChunkSource> witness = nextSlot(source -> source.isLive(map) && source.isCurrent(volume));
+                if (witness.isEmpty() || !read(witness.get(), offset, buffers[1])) {
+                    return true;
+                }
+                ErasureCode.of(scheme).rebuild(indexes, cells, witness.get().index(), buffers[0]);
+                if (buffers[0].equals(buffers[1])) {
+                    return true;
+                }
+                LOG.error(
+                        "the chunks of extent {} in volume {} contradict one another, so none is made of them; coffer admin verify names the object",
+                        extent,
+                        volume.id().value());
+                unanswered = true;
+                return false;
+            }
+
+            private Optional<ChunkSource> nextSlot(Predicate<ChunkSource> wanted) {
+                Optional<ChunkSource> next = untried.stream()
+                        .filter(wanted)
+                        .filter(source -> delivering.stream().noneMatch(other -> other.index() == source.index()))
+                        .findFirst();
+                next.ifPresent(untried::remove);
+                return next;
+            }
+
+            private boolean read(ChunkSource source, long offset, ByteBuffer cell) {
+                try {
+                    copier.store(source).read(source.chunk(volume, extent), offset, cell.duplicate());
+                    return true;
+                } catch (ChunkException e) {
+                    if (e.error() == ChunkError.NOT_FOUND) {
+                        lacking.add(source);
+                    } else {
+                        unanswered = true;
+                    }
+                    LOG.debug(
+                            "extent {} can't be read from disk {}: {}",
+                            extent,
+                            source.place().disk(),
+                            e.getMessage());
+                    return false;
+                }
+            }
+
+            /** Why the chunk could not be made. */
+            ChunkCopier.Outcome verdict(Set<ChunkSource> fenced) {
+                if (!unanswered && fenced.containsAll(lacking)) {
+                    return ChunkCopier.Outcome.ABSENT;
+                }
+                Set<ChunkSource> proven = new HashSet<>(lacking);
+                proven.retainAll(fenced);
+                return Completeness.isNotOwed(volume, index, proven)
+                        ? ChunkCopier.Outcome.NOT_OWED
+                        : ChunkCopier.Outcome.UNREADABLE;
+            }
+        }
+    }
+}
