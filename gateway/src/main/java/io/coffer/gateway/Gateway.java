@@ -56,6 +56,7 @@ import io.coffer.gateway.s3.operation.ObjectEncryption;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.SystemFiles;
 import io.coffer.gateway.s3.operation.bucket.NewBuckets;
+import io.coffer.gateway.verify.Verifier;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -192,6 +193,7 @@ public final class Gateway {
                 newBuckets,
                 keys,
                 rewraps,
+                new Verifier(metadata, maps, parts.stores(), Ticker.SYSTEM, parts.secrets(), Verifier.Budget.DEFAULT),
                 backups,
                 parts.readiness(),
                 parts.copied(),

@@ -1,9 +1,13 @@
 package io.coffer.common.id;
 
+import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** An immutable run of one object's bytes. The id carries its birth time, so that a commit that names too old an extent can be refused. */
 public record ExtentId(long high, long low) implements Comparable<ExtentId> {
+    /** The age from which an extent can't be committed. A younger one that no metadata name may belong to an upload under way. */
+    public static final Duration COMMIT_LIMIT = Duration.ofHours(24);
+
     /** A new id born at {@code millis} (since 1970). */
     public static ExtentId create(long millis, RandomGenerator random) {
         return new ExtentId(TimeOrderedId.high(millis, random.nextLong()), random.nextLong());

@@ -53,7 +53,8 @@ import tools.jackson.databind.node.ObjectNode;
             TokenCommand.class,
             ListingCommands.Volumes.class,
             RepairCommand.class,
-            UpgradeCommand.class
+            UpgradeCommand.class,
+            VerifyCommand.class
         })
 public final class AdminCommand implements Callable<Integer> {
     private static final String DEFAULT_SERVER = "http://127.0.0.1:9001";

@@ -369,6 +369,28 @@ final class AdminCommandTest {
     }
 
     @Test
+    void verifyPrintsKeysAsTextAndEndsWithTheCodeOfTheWorstVerdict() {
+        answers.put("POST /v1/verify", """
+                {"counts": {"versions": 2, "whole": 1, "lost": 1}, "next": "", "objects": [
+                  {"verdict": "LOST", "bucket": "b", "key": "a\\n\\u001b[2J", "versionId": "null", "worstExtent": {
+                    "scheme": "ec-4+2", "spare": -1, "mayReturn": true,
+                    "chunks": [{"index": 3, "state": "NO_ANSWER", "node": "data-4", "path": "/d"}]}}]}""");
+        assertThat(run("verify", "s3://b/a/")).isEqualTo(4);
+        assertThat(requests).singleElement().asString().contains("\"bucket\":\"b\"", "\"prefix\":\"a/\"");
+        assertThat(out.toString())
+                .startsWith("LOST         b/a\\u{a}\\u{1b}[2J: ")
+                .contains(
+                        "1 chunk short, but disks that are away may still have enough; chunk 3 no answer on data-4:/d\n")
+                .contains("1 whole, 0 degraded, 0 inconsistent, 1 lost");
+
+        Map.of("whole", 0, "degraded", 3, "inconsistent", 5).forEach((verdict, code) -> {
+            answers.put("POST /v1/verify", "{\"counts\":{\"" + verdict + "\":1},\"next\":\"\"}");
+            assertThat(run("verify")).isEqualTo(code);
+        });
+        assertThat(run("verify", "/prefix")).isEqualTo(2);
+    }
+
+    @Test
     void aRefusalIsOneLineAndExitCodeOne() {
         answers.put(
                 "POST /v1/accounts",

@@ -25,6 +25,7 @@ import io.coffer.gateway.request.Request;
 import io.coffer.gateway.rewrap.KeyRewraps;
 import io.coffer.gateway.s3.RequestIds;
 import io.coffer.gateway.s3.operation.bucket.NewBuckets;
+import io.coffer.gateway.verify.Verifier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -83,6 +84,7 @@ public final class AdminService implements ExchangeHandler {
             NewBuckets newBuckets,
             KeyStore keys,
             KeyRewraps rewraps,
+            Verifier verifier,
             BackupJobs backups,
             Supplier<Optional<String>> readiness,
             BooleanSupplier copied,
@@ -163,6 +165,7 @@ public final class AdminService implements ExchangeHandler {
                 route("DELETE", "backup/schedule", backups::deleteSchedule),
                 route("GET", "volumes", cluster::listVolumes),
                 route("GET", "repair", cluster::repairStatus),
+                route("POST", "verify", new VerifyOperations(parts.verifier())::verify),
                 route("GET", "kms/keys", masterKeys::list),
                 route("POST", "kms/keys", masterKeys::create),
                 route("POST", "kms/keys/*/rotate", masterKeys::rotate),

@@ -7,6 +7,7 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.time.Ticker;
 import io.coffer.gateway.auth.AuthSettings;
 import io.coffer.gateway.auth.Authenticator;
 import io.coffer.gateway.auth.ClusterCredentials;
@@ -24,6 +25,7 @@ import io.coffer.gateway.rewrap.KeyRewraps;
 import io.coffer.gateway.s3.FakeExchange;
 import io.coffer.gateway.s3.RequestIds;
 import io.coffer.gateway.s3.operation.bucket.NewBuckets;
+import io.coffer.gateway.verify.Verifier;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -73,6 +75,13 @@ abstract class AdminFixture {
             masterKeys,
             new KeyRewraps(new KeyRewraps.Parts(
                     metadata, new ClusterMapCache(metadata, clock), masterKeys, clock, new SecureRandom(), 1)),
+            new Verifier(
+                    metadata,
+                    new ClusterMapCache(metadata, clock),
+                    node -> Optional.empty(),
+                    Ticker.SYSTEM,
+                    random,
+                    new Verifier.Budget(Duration.ofMinutes(1), 3)),
             backups,
             () -> notReady,
             () -> copied,

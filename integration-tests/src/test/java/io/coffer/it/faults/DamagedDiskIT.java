@@ -2,6 +2,8 @@ package io.coffer.it.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.deploy.admin.AdminClient;
+import io.coffer.deploy.admin.AdminFailure;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import java.io.IOException;
@@ -13,10 +15,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
@@ -31,6 +36,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
+import tools.jackson.databind.JsonNode;
 
 /** Damage below a store that is down is found when it is up again: never wrong bytes, and with two copies no error either. */
 @OwnStore
@@ -82,7 +88,7 @@ class DamagedDiskIT {
     void flippedBitsOnTheOnlyDiskAreAnErrorAndNeverWrongBytes() throws Exception {
         fill(List.of(first));
         flipBits(first.resolve("disk"), 400);
-        int refused = 0;
+        List<String> refused = new ArrayList<>();
         try (StoreProcess store = StoreProcess.start(List.of(first));
                 S3Client s3 = client(store.s3())) {
             for (Map.Entry<String, byte[]> object : objects.entrySet()) {
@@ -92,11 +98,12 @@ class DamagedDiskIT {
                             .asByteArray();
                     assertThat(Arrays.equals(got, object.getValue())).isTrue();
                 } catch (SdkException e) {
-                    refused++;
+                    refused.add(object.getKey());
                 }
             }
+            assertThat(lostByVerify(store)).containsExactlyInAnyOrderElementsOf(refused);
         }
-        assertThat(refused).as("objects that were damaged").isPositive();
+        assertThat(refused).as("objects that were damaged").isNotEmpty();
     }
 
     @Test
@@ -120,6 +127,27 @@ class DamagedDiskIT {
         try (StoreProcess store = StoreProcess.start(List.of(first))) {
             readAll(store.s3());
         }
+    }
+
+    private static List<String> lostByVerify(StoreProcess store) throws AdminFailure {
+        List<String> lost = new ArrayList<>();
+        try (AdminClient admin = new AdminClient(
+                store.admin(),
+                StoreProcess.ACCESS_KEY,
+                StoreProcess.SECRET_KEY,
+                Optional.empty(),
+                InstantSource.system())) {
+            String after = "";
+            do {
+                JsonNode page = admin.post(Map.of("after", after), "verify");
+                for (JsonNode object : page.get("objects")) {
+                    assertThat(object.get("verdict").asString()).isEqualTo("LOST");
+                    lost.add(object.get("key").asString());
+                }
+                after = page.get("next").asString();
+            } while (!after.isEmpty());
+        }
+        return lost;
     }
 
     private void fill(List<Path> directories) throws Exception {

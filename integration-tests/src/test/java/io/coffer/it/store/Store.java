@@ -59,6 +59,10 @@ public final class Store implements AutoCloseable {
         return endpoint;
     }
 
+    public URI adminEndpoint() {
+        return admin;
+    }
+
     public String accessKey() {
         return accessKey;
     }

@@ -85,6 +85,7 @@ public final class BucketGroupQueries implements GroupQueries {
                     case UploadQuery.ListUploads q -> Listings.uploads(reader, q, steps(q.resume()));
                     case UploadQuery.GetUpload q -> UploadQueries.upload(reader, q);
                     case UploadQuery.ListParts q -> UploadQueries.parts(reader, q);
+                    case UploadQuery.ReadPartRuns q -> UploadQueries.partRuns(reader, q);
                     case UploadQuery.ListObjectParts q -> UploadQueries.objectParts(reader, q);
                 };
             case ReclaimQuery<?> q -> ReclaimQueries.answer(reader, q);

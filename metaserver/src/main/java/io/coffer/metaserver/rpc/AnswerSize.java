@@ -28,7 +28,7 @@ final class AnswerSize {
             case LIST_BUCKETS -> entries(query.getListBuckets().getLimit());
             case FIND_SEALS -> entries(query.getFindSeals().getLimit());
             case GET_OBJECT -> query.getGetObject().getWindow().getNone() ? 0 : OBJECT_BYTES;
-            case READ_RUNS -> OBJECT_BYTES;
+            case READ_RUNS, READ_PART_RUNS -> OBJECT_BYTES;
             // Small, or rare.
             default -> 0;
         };

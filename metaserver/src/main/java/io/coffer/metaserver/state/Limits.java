@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state;
 
+import io.coffer.common.id.ExtentId;
 import java.time.Duration;
 
 /** The bounds of the rules and of what is stored. All replicas must agree on them: a change needs a new cluster version. */
@@ -14,7 +15,7 @@ public final class Limits {
     public static final Duration RETIRE_GRACE = Duration.ofMinutes(15);
 
     /** The age from which an extent can't be committed: orphans are looked for among older ones only. */
-    public static final Duration COMMIT_LIMIT = Duration.ofHours(24);
+    public static final Duration COMMIT_LIMIT = ExtentId.COMMIT_LIMIT;
 
     /** S3: parts of one upload. */
     public static final int MAX_PARTS = 10_000;

@@ -7,6 +7,7 @@ import io.coffer.common.metadata.BucketGroupQuery;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.RunsReply;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.proto.metadata.QueryMessages;
 import java.nio.ByteBuffer;
@@ -101,6 +102,34 @@ public sealed interface UploadQuery<R extends Reply> extends BucketGroupQuery<R>
                     IdCodec.upload(m.getUpload()),
                     m.getAfter(),
                     m.getLimit());
+        }
+    }
+
+    /**
+     * The runs of a part of an upload in progress, as many of them as fit into one answer. Metaservers know this query from cluster version 3
+     * on. NO_SUCH_UPLOAD, NO_SUCH_PART.
+     */
+    record ReadPartRuns(PartitionRef partition, String key, UploadId upload, int number, long offset, long length)
+            implements UploadQuery<RunsReply> {
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getReadPartRunsBuilder()
+                    .setPartition(partition.toMessage())
+                    .setKey(key)
+                    .setUpload(IdCodec.encode(upload))
+                    .setNumber(number)
+                    .setOffset(offset)
+                    .setLength(length);
+        }
+
+        public static ReadPartRuns fromMessage(QueryMessages.ReadPartRuns m) {
+            return new ReadPartRuns(
+                    PartitionRef.fromMessage(m.getPartition()),
+                    m.getKey(),
+                    IdCodec.upload(m.getUpload()),
+                    m.getNumber(),
+                    m.getOffset(),
+                    m.getLength());
         }
     }
 

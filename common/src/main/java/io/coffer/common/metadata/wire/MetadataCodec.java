@@ -177,6 +177,7 @@ public final class MetadataCodec {
             case LIST_UPLOADS -> UploadQuery.ListUploads.fromMessage(m.getListUploads());
             case GET_UPLOAD -> UploadQuery.GetUpload.fromMessage(m.getGetUpload());
             case LIST_PARTS -> UploadQuery.ListParts.fromMessage(m.getListParts());
+            case READ_PART_RUNS -> UploadQuery.ReadPartRuns.fromMessage(m.getReadPartRuns());
             case LIST_OBJECT_PARTS -> UploadQuery.ListObjectParts.fromMessage(m.getListObjectParts());
             case LIST_STAND_INS -> ListStandIns.fromMessage(m.getListStandIns());
             case FIND_SEALS -> FindSeals.fromMessage(m.getFindSeals());

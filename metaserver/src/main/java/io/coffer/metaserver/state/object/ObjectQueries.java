@@ -124,7 +124,12 @@ public final class ObjectQueries {
         if (content == null) {
             throw new RefusedException(Refusal.NO_SUCH_KEY);
         }
-        Bytes bytes = Bytes.of(q.offset(), q.length(), ContentReader.length(reader, content));
+        return readRuns(reader, content, q.offset(), q.length());
+    }
+
+    /** The runs of a range of any content, cut at its end, as far as one answer goes. */
+    public static RunsReply readRuns(Reader reader, Content content, long offset, long length) throws RefusedException {
+        Bytes bytes = Bytes.of(offset, length, ContentReader.length(reader, content));
         return new RunsReply(runs(reader, content, bytes));
     }
 

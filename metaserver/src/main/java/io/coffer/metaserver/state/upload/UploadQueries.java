@@ -12,6 +12,7 @@ import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.metadata.upload.UploadQuery.GetUpload;
 import io.coffer.common.metadata.upload.UploadQuery.ListObjectParts;
 import io.coffer.common.metadata.upload.UploadQuery.ListParts;
+import io.coffer.common.metadata.upload.UploadQuery.ReadPartRuns;
 import io.coffer.common.metadata.upload.UploadReply;
 import io.coffer.metaserver.state.bucket.Partitions;
 import io.coffer.metaserver.state.bucket.StoredPartition;
@@ -39,6 +40,15 @@ public final class UploadQueries {
     public static Reply parts(Reader reader, ListParts q) throws RefusedException {
         StoredUpload upload = require(reader, q.partition(), q.key(), q.upload());
         return page(reader, q.upload(), upload.toUpload(q.key(), q.upload()), upload.parts(), q.after(), q.limit());
+    }
+
+    public static Reply partRuns(Reader reader, ReadPartRuns q) throws RefusedException {
+        require(reader, q.partition(), q.key(), q.upload());
+        StoredPart part = reader.get(ContentRows.PARTS, ContentRows.part(q.upload(), q.number()));
+        if (part == null) {
+            throw new RefusedException(Refusal.NO_SUCH_PART);
+        }
+        return ObjectQueries.readRuns(reader, part.content(), q.offset(), q.length());
     }
 
     public static Reply objectParts(Reader reader, ListObjectParts q) throws RefusedException {
