@@ -10,6 +10,8 @@ import java.util.Optional;
 
 /** What fails together: every disk's nested domains, from the locations of the nodes. Immutable. */
 public final class FailureDomains {
+    private static final int LEVELS = FailureDomain.values().length;
+
     /** For each disk, the numbers of its domains from the widest level to the narrowest. */
     private final Map<DiskId, int[]> domains = new HashMap<>();
 
@@ -23,12 +25,11 @@ public final class FailureDomains {
         Map<String, Integer> numbers = new HashMap<>();
         for (Disk disk : map.disks().values()) {
             Node node = map.nodes().get(disk.node());
-            int[] path = new int[FailureDomain.values().length];
-            int index = 0;
+            int[] path = new int[LEVELS];
             for (FailureDomain level : FailureDomain.values()) {
                 String name =
                         level == FailureDomain.DISK ? disk.id().toString() : node == null ? "" : name(level, node);
-                path[index++] = numbers.computeIfAbsent(level + ":" + name, _ -> numbers.size());
+                path[depth(level)] = numbers.computeIfAbsent(level + ":" + name, _ -> numbers.size());
             }
             domains.put(disk.id(), path);
             if (node == null) {
@@ -65,20 +66,34 @@ public final class FailureDomains {
     }
 
     /** A number that the disks of one domain share; negative for a disk that is not in the map. */
-    @SuppressWarnings("EnumOrdinal") // The levels are declared in their order.
     public int domain(FailureDomain level, DiskId disk) {
         int[] path = domains.get(disk);
-        return path == null ? -1 : path[level.ordinal()];
+        return path == null ? -1 : path[depth(level)];
     }
 
     /** How many of the other disks are in a disk's domain of a level. */
     public int neighbours(FailureDomain level, DiskId disk, Collection<DiskId> others) {
-        int domain = domain(level, disk);
-        int count = 0;
+        return neighbours(disk, others)[depth(level)];
+    }
+
+    /** The same for all levels, by their {@link #depth}. */
+    int[] neighbours(DiskId disk, Collection<DiskId> others) {
+        int[] counts = new int[LEVELS];
+        int[] path = domains.get(disk);
         for (DiskId other : others) {
-            count += domain >= 0 && domain(level, other) == domain ? 1 : 0;
+            int[] theirs = domains.get(other);
+            for (int depth = 0;
+                    path != null && theirs != null && depth < LEVELS && path[depth] == theirs[depth];
+                    depth++) {
+                counts[depth]++;
+            }
         }
-        return count;
+        return counts;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // The levels are declared from the widest to the narrowest.
+    static int depth(FailureDomain level) {
+        return level.ordinal();
     }
 
     /** How the members of a kind of volume are spread in this cluster. */

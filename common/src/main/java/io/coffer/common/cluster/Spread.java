@@ -73,9 +73,10 @@ public final class Spread {
 
     /** How close a disk is to the other members of a volume. Less is better; only the order of the values means something. */
     public long crowding(DiskId disk, Collection<DiskId> others) {
+        int[] neighbours = domains.neighbours(disk, others);
         long crowding = 0;
         for (FailureDomain each : priorities) {
-            crowding = crowding * LEVEL_WEIGHT + domains.neighbours(each, disk, others);
+            crowding = crowding * LEVEL_WEIGHT + neighbours[FailureDomains.depth(each)];
         }
         return crowding;
     }

@@ -79,11 +79,14 @@ final class Limits {
     /** Volumes made of one kind by one step. */
     static final int VOLUMES_PER_STEP = 32;
 
-    /** Members replaced by one step. */
+    /** Volumes whose members one step replaces. */
     static final int MOVES_PER_STEP = 32;
 
     /** Members that one disk fills from the start at one time: more would only share its bandwidth, and be exposed for longer. */
     static final int FILLING_PER_DISK = 2;
+
+    /** The same for members of volumes that can bear no further loss. */
+    static final int URGENT_FILLING_PER_DISK = 2 * FILLING_PER_DISK;
 
     /** Deletes in one command of a lifecycle scan: one to two milliseconds of a group's time, which is all that a request waits for it. */
     static final int REMOVED_PER_STEP = 100;

@@ -1,6 +1,5 @@
 package io.coffer.metaserver.background;
 
-import io.coffer.common.cluster.Member;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
@@ -28,18 +27,18 @@ final class MemberReplacer implements Step {
         }
         Replacements.Plan plan = Replacements.of(calls.map(), Limits.MOVES_PER_STEP);
         for (Replacements.Move move : plan.moves()) {
-            Member old = move.before().members().get(move.index());
-            Member now = move.after().members().get(move.index());
             try {
                 calls.tell(
                         GroupId.SYSTEM,
                         new UpdateVolume(move.after(), move.before().epoch()));
-                LOG.info(
-                        "volume {}: member {} moves from disk {} to disk {}",
-                        move.before().id().value(),
-                        move.index(),
-                        old.disk(),
-                        now.disk());
+                for (int index : move.indexes()) {
+                    LOG.info(
+                            "volume {}: member {} moves from disk {} to disk {}",
+                            move.before().id().value(),
+                            index,
+                            move.before().members().get(index).disk(),
+                            move.after().members().get(index).disk());
+                }
             } catch (RefusedException e) {
                 if (e.refusal() != Refusal.STALE_EPOCH) {
                     throw e;

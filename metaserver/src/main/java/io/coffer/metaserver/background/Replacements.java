@@ -2,28 +2,28 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Exposure;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
- * Which members of volumes get another disk: those that are gone, and those of nodes that an operator wants empty. A pure function of the
- * cluster map.
+ * Which members of volumes get another disk: those that are gone, those of nodes that an operator wants empty, and those that {@link Respreading}
+ * finds a better place for. A pure function of the cluster map. No move ever adds a member to a domain that has as many as the rule allows.
  *
- * <p>A member that is gone is replaced only while another one has everything: without such a source a new disk would gain nothing, and the
- * one that comes back is worth more. A member that drains moves only while all members of its volume are current, so one at a time; until
- * the new one is, the old disk keeps its chunks and is read as the member's previous place.
+ * <p>All gone members of a volume are replaced at once, but only while the others can fill the new disks: without sources a new disk would gain
+ * nothing, and the one that comes back is worth more. Other members move only while all members of their volume are current, so one at a time;
+ * until the new one is, the old disk keeps its chunks and is read as the member's previous place.
  * If the new disk goes before that, the old one may have the member again: it lacks the least, and no other may be left.
  */
 final class Replacements {
@@ -31,12 +31,22 @@ final class Replacements {
     private final DiskChoice choice;
     private final Map<DiskId, Integer> filling = new HashMap<>();
 
-    /** A member's new disk: what to give UpdateVolume. */
-    record Move(Volume before, Volume after, int index) {}
+    /** New disks for members of one volume: what to give UpdateVolume. */
+    record Move(Volume before, Volume after) {
+        /** The slots that change. */
+        List<Integer> indexes() {
+            return IntStream.range(0, before.members().size())
+                    .filter(index -> !before.members()
+                            .get(index)
+                            .isSameDisk(after.members().get(index)))
+                    .boxed()
+                    .toList();
+        }
+    }
 
     /**
-     * @param moves the most exposed volumes first
-     * @param waiting members that have to move and can't now: until a disk is free, far enough from the others, and a source is there
+     * @param moves repairs before drains before better spreads, and the volumes with the least redundancy first
+     * @param waiting volumes whose members have to move and can't now: until a disk is free, far enough from the others, and sources are there
      */
     record Plan(List<Move> moves, int waiting) {
         Plan {
@@ -44,15 +54,26 @@ final class Replacements {
         }
     }
 
-    private record Wish(Volume volume, int index, int liveCurrent, boolean possible) {}
+    /** Why a volume has to change, the more urgent reason first. */
+    private enum Reason {
+        GONE,
+        DRAINING
+    }
+
+    /** @param slots those that may get another disk now */
+    private record Wish(Volume volume, Reason reason, int spare, List<Integer> slots) {}
 
     private Replacements(ClusterMap map) {
         this.map = map;
         this.choice = new DiskChoice(map);
         for (Volume volume : map.volumes().values()) {
             choice.count(volume.members());
+            // A member that waits for its sources takes no bandwidth, and must not keep other volumes from its disk.
+            boolean hasSources =
+                    DiskChoice.liveCurrent(map, volume) >= volume.scheme().readQuorum()
+                            || Exposure.of(map, volume).spare() >= 0;
             for (Member member : volume.members()) {
-                if (member.isBehindFromTheStart()) {
+                if (hasSources && member.isBehindFromTheStart()) {
                     filling.merge(member.disk(), 1, Integer::sum);
                 }
             }
@@ -66,80 +87,142 @@ final class Replacements {
 
     private Plan plan(int limit) {
         List<Wish> wishes = new ArrayList<>();
+        List<Volume> settled = new ArrayList<>();
         for (Volume volume : map.volumes().values()) {
-            wish(volume).ifPresent(wishes::add);
+            wish(volume).ifPresentOrElse(wishes::add, () -> settled.add(volume));
         }
-        wishes.sort(Comparator.comparingInt(Wish::liveCurrent)
+        wishes.sort(Comparator.comparing(Wish::reason)
+                .thenComparingInt(Wish::spare)
                 .thenComparing(wish -> wish.volume().id()));
         List<Move> moves = new ArrayList<>();
-        int waiting = 0;
         for (Wish wish : wishes) {
-            Optional<Disk> disk = wish.possible() && moves.size() < limit ? target(wish) : Optional.empty();
-            if (disk.isEmpty()) {
-                waiting++;
-            } else {
-                moves.add(move(wish, disk.get()));
+            if (moves.size() < limit) {
+                fulfil(wish).ifPresent(moves::add);
             }
         }
+        int waiting = wishes.size() - moves.size();
+        moves.addAll(respread(settled, limit - moves.size()));
         return new Plan(moves, waiting);
     }
 
-    /** The member of a volume to replace next: one at a time. */
     private Optional<Wish> wish(Volume volume) {
-        int liveCurrent = DiskChoice.liveCurrent(map, volume);
+        int spare = Exposure.of(map, volume).spare();
+        List<Integer> gone = new ArrayList<>();
+        List<Integer> draining = new ArrayList<>();
         for (int index = 0; index < volume.members().size(); index++) {
-            if (DiskChoice.isGone(map, volume.members().get(index))) {
-                return Optional.of(new Wish(volume, index, liveCurrent, liveCurrent >= sources(volume)));
+            Member member = volume.members().get(index);
+            Node node = map.nodes().get(member.node());
+            if (DiskChoice.isGone(map, member)) {
+                gone.add(index);
+            } else if (node != null && node.draining()) {
+                draining.add(index);
             }
         }
-        for (int index = 0; index < volume.members().size(); index++) {
-            Node node = map.nodes().get(volume.members().get(index).node());
-            if (node != null && node.draining()) {
-                boolean possible = node.state() == Node.State.UP
-                        && liveCurrent == volume.members().size();
-                return Optional.of(new Wish(volume, index, liveCurrent, possible));
+        if (!gone.isEmpty()) {
+            List<Integer> slots = gone.stream()
+                    .filter(index -> mayReplace(volume, volume.members().get(index), gone.size()))
+                    .toList();
+            return Optional.of(new Wish(volume, Reason.GONE, spare, slots));
+        }
+        if (draining.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Integer> slots = draining.stream()
+                .filter(index -> isAllCurrent(volume) && isUp(volume.members().get(index)))
+                .toList();
+        return Optional.of(new Wish(volume, Reason.DRAINING, spare, slots));
+    }
+
+    /**
+     * Members that are behind have most chunks, so they may be enough to fill a new disk. That is tried only if the gone disk can be remembered
+     * as the slot's previous place, because it may have chunks that turn out to be needed.
+     */
+    private boolean mayReplace(Volume volume, Member member, int gone) {
+        int current = DiskChoice.liveCurrent(map, volume);
+        int needed = volume.scheme().readQuorum();
+        return current >= needed
+                || current >= 1 && volume.members().size() - gone >= needed && member.previous() == null;
+    }
+
+    private boolean isAllCurrent(Volume volume) {
+        return volume.members().stream().allMatch(Member::isCurrent);
+    }
+
+    private boolean isUp(Member member) {
+        Node node = map.nodes().get(member.node());
+        return node != null && node.state() == Node.State.UP;
+    }
+
+    private Optional<Move> fulfil(Wish wish) {
+        // A volume that the next loss would hurt does not queue behind those that have more left.
+        boolean isUrgent = wish.reason() == Reason.GONE && wish.spare() <= 0;
+        int mostFilling = isUrgent ? Limits.URGENT_FILLING_PER_DISK : Limits.FILLING_PER_DISK;
+        Volume after = wish.volume();
+        for (int index : wish.slots()) {
+            Optional<Disk> disk = target(after, index, mostFilling);
+            if (disk.isPresent()) {
+                after = with(after, index, disk.get());
+                if (wish.reason() == Reason.DRAINING) {
+                    break;
+                }
             }
         }
-        return Optional.empty();
+        return after.equals(wish.volume()) ? Optional.empty() : Optional.of(new Move(wish.volume(), after));
     }
 
-    /** Members from which a lost one can be made. */
-    private static int sources(Volume volume) {
-        return switch (volume.scheme()) {
-            case ProtectionScheme.Replicated ignored -> 1;
-            case ProtectionScheme.ErasureCoded coded -> coded.data();
-        };
-    }
-
-    private Optional<Disk> target(Wish wish) {
-        Set<DiskId> taken = new HashSet<>();
+    /** Gone members count for the rule until they are replaced, as they may come back. A member may always stay in the domain that it is in. */
+    private Optional<Disk> target(Volume volume, int index, int mostFilling) {
+        DiskId leaving = volume.members().get(index).disk();
+        List<DiskId> taken = new ArrayList<>(List.of(leaving));
+        List<DiskId> others = new ArrayList<>();
         List<DiskId> staying = new ArrayList<>();
-        for (int index = 0; index < wish.volume().members().size(); index++) {
-            Member member = wish.volume().members().get(index);
+        for (Member member : volume.members()) {
+            if (member.disk().equals(leaving)) {
+                continue;
+            }
+            others.add(member.disk());
             taken.add(member.disk());
-            if (member.previous() != null && index != wish.index()) {
+            if (member.previous() != null) {
                 taken.add(member.previous().disk());
             }
-            if (index != wish.index() && !DiskChoice.isGone(map, member)) {
+            if (!DiskChoice.isGone(map, member)) {
                 staying.add(member.disk());
             }
         }
-        return choice.next(
-                VolumeKind.of(wish.volume()),
+        Spread spread = choice.spread(VolumeKind.of(volume));
+        return choice.best(
+                spread,
                 staying,
-                disk -> disk.state() == Disk.State.HEALTHY
+                disk -> canFill(disk, mostFilling)
                         && !taken.contains(disk.id())
-                        && filling.getOrDefault(disk.id(), 0) < Limits.FILLING_PER_DISK);
+                        && (spread.admits(disk.id(), others) || spread.together(disk.id(), leaving)));
     }
 
-    private Move move(Wish wish, Disk disk) {
-        Volume before = wish.volume();
-        List<Member> members = new ArrayList<>(before.members());
-        members.set(wish.index(), new Member(disk.node(), disk.id()));
+    /** These moves can wait, so they go only to disks that fill nothing else. */
+    private List<Move> respread(List<Volume> volumes, int limit) {
+        Respreading respreading = new Respreading(map, choice);
+        List<Move> moves = new ArrayList<>();
+        for (Volume volume : volumes) {
+            if (moves.size() < limit
+                    && isAllCurrent(volume)
+                    && volume.members().stream().allMatch(this::isUp)) {
+                respreading
+                        .of(volume, disk -> canFill(disk, 1))
+                        .ifPresent(swap -> moves.add(new Move(volume, with(volume, swap.index(), swap.disk()))));
+            }
+        }
+        return moves;
+    }
+
+    private boolean canFill(Disk disk, int mostFilling) {
+        return disk.state() == Disk.State.HEALTHY && filling.getOrDefault(disk.id(), 0) < mostFilling;
+    }
+
+    private Volume with(Volume volume, int index, Disk disk) {
+        List<Member> members = new ArrayList<>(volume.members());
+        members.set(index, new Member(disk.node(), disk.id()));
         filling.merge(disk.id(), 1, Integer::sum);
         choice.count(disk.id(), members);
-        Volume after =
-                new Volume(before.id(), before.epoch(), before.policy(), before.scheme(), before.state(), members);
-        return new Move(before, after, wish.index());
+        return new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), volume.state(), members);
     }
 }

@@ -34,7 +34,7 @@ final class ReplacementsTest {
         topology.set(3, Node.State.LOST);
         Replacements.Move move = plan(topology).moves().getFirst();
         assertThat(move.before()).isEqualTo(volume);
-        assertThat(move.index()).isEqualTo(1);
+        assertThat(move.indexes()).containsExactly(1);
         assertThat(after(move).get(1)).as("the other node of the rack").isIn(40, 41);
     }
 
@@ -123,12 +123,12 @@ final class ReplacementsTest {
         topology.drain(1);
         topology.drain(2);
         Replacements.Move first = plan(topology).moves().getFirst();
-        assertThat(first.index()).isZero();
+        assertThat(first.indexes()).containsExactly(0);
         topology.apply(first);
         assertThat(plan(topology)).isEqualTo(new Replacements.Plan(List.of(), 1));
         topology.allCaughtUp();
         Replacements.Move second = plan(topology).moves().getFirst();
-        assertThat(second.index()).isOne();
+        assertThat(second.indexes()).containsExactly(1);
         topology.apply(second);
         topology.allCaughtUp();
         assertThat(plan(topology)).isEqualTo(new Replacements.Plan(List.of(), 0));

@@ -2,6 +2,7 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -16,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /** A cluster map that a test changes as the rules would. Nodes and disks are numbered from 1; a node's first disk is ten times it. */
 final class Topology {
@@ -71,6 +72,10 @@ final class Topology {
     }
 
     Volume volume(int... onDisks) {
+        return volume("replica-" + onDisks.length, onDisks);
+    }
+
+    Volume volume(String kind, int... onDisks) {
         List<Member> members = new ArrayList<>();
         for (int disk : onDisks) {
             members.add(member(disk));
@@ -78,8 +83,8 @@ final class Topology {
         Volume volume = new Volume(
                 new VolumeId(volumes.size() + 1),
                 1,
-                "replica-" + onDisks.length,
-                new ProtectionScheme.Replicated(onDisks.length),
+                kind,
+                VolumeKind.parse(kind).scheme(),
                 Volume.State.OPEN,
                 members);
         volumes.put(volume.id(), volume);
@@ -87,10 +92,51 @@ final class Topology {
     }
 
     void fill(int copies, int perStep) {
-        for (List<Volume> missing = missing(copies, perStep); !missing.isEmpty(); missing = missing(copies, perStep)) {
-            missing.forEach(volume ->
-                    volume(disks(volume).stream().mapToInt(Integer::intValue).toArray()));
+        fill("replica-" + copies, perStep);
+    }
+
+    /** Makes the volumes of a kind that are missing; false if none were. */
+    boolean fill(String kind, int perStep) {
+        int before = volumes.size();
+        for (List<Volume> missing;
+                !(missing = VolumePlan.missing(map(), VolumeKind.parse(kind), perStep)).isEmpty(); ) {
+            missing.forEach(volume -> volume(
+                    kind, disks(volume).stream().mapToInt(Integer::intValue).toArray()));
         }
+        return volumes.size() > before;
+    }
+
+    /** Makes volumes of some kinds and moves members, as the background work does, until nothing is left to do. */
+    void settle(String... kinds) {
+        for (int round = 0; round < 1000; round++) {
+            boolean made = false;
+            for (String kind : kinds) {
+                made |= fill(kind, Limits.VOLUMES_PER_STEP);
+            }
+            List<Replacements.Move> moves =
+                    Replacements.of(map(), Limits.MOVES_PER_STEP).moves();
+            if (!made && moves.isEmpty()) {
+                return;
+            }
+            moves.forEach(this::apply);
+            allCaughtUp();
+        }
+        throw new AssertionError("the moves do not end");
+    }
+
+    /** The most members of a volume that share a domain of a level, found without the code under test. */
+    long mostTogether(Volume volume, FailureDomain level) {
+        return disks(volume).stream()
+                .collect(Collectors.groupingBy(disk -> domain(disk, level), Collectors.counting()))
+                .values()
+                .stream()
+                .reduce(0L, Math::max);
+    }
+
+    String domain(int disk, FailureDomain level) {
+        String[] path = (nodes.get(disk / 10).location() + "/" + disk / 10 + "/" + disk).split("/", -1);
+        return String.join(
+                "/", List.of(path).subList(0, List.of(FailureDomain.values()).indexOf(level) + 1));
     }
 
     List<Volume> missing(int copies, int limit) {
@@ -115,9 +161,11 @@ final class Topology {
     /** As UpdateVolume does. */
     void apply(Replacements.Move move) {
         List<Member> members = new ArrayList<>(move.before().members());
-        Member after = move.after().members().get(move.index());
-        Member.@Nullable Place previous = members.get(move.index()).place();
-        members.set(move.index(), new Member(after.node(), after.disk(), Member.BEHIND_FROM_THE_START, previous, true));
+        for (int index : move.indexes()) {
+            Member after = move.after().members().get(index);
+            Member.Place previous = members.get(index).place();
+            members.set(index, new Member(after.node(), after.disk(), Member.BEHIND_FROM_THE_START, previous, true));
+        }
         put(move.before(), members, move.before().epoch() + 1);
     }
 
