@@ -49,6 +49,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -93,6 +94,9 @@ final class ClusterMember implements Closeable {
             ClusterClock clock,
             Ticker ticker,
             RandomGenerator random) {}
+
+    /** The configured protection policies. They are read from the system group, so they are not known at the start. */
+    private volatile Supplier<List<String>> policies = List::of;
 
     private ClusterMember(Parts parts) {
         this.identity = parts.identity();
@@ -164,7 +168,15 @@ final class ClusterMember implements Closeable {
         GroupHost.All hosts = node ->
                 node.id().equals(self.id()) ? here : new RemoteGroupHost(() -> remote.channel(node.id()), node.label());
         opened.push(ClusterBackground.start(
-                client, groups(), hosts, heartbeats, clock, parts.ticker(), random, config.background()));
+                client,
+                groups(),
+                hosts,
+                heartbeats,
+                clock,
+                parts.ticker(),
+                random,
+                () -> policies.get(),
+                config.background()));
     }
 
     /**
@@ -236,6 +248,11 @@ final class ClusterMember implements Closeable {
     /** All groups of the cluster, and the map. */
     RemoteMetadataClient remote() {
         return remote;
+    }
+
+    /** Tells the protection policies that the size of the metadata groups follows. */
+    void follow(Supplier<List<String>> configured) {
+        policies = configured;
     }
 
     /** What was heard of the nodes while this server led the system group. */

@@ -457,6 +457,7 @@ public final class MetaServer implements Closeable {
             Background.Pace pace,
             LifecyclePace lifecycle) {
         Optional<Heartbeats> heartbeats = Optional.ofNullable(cluster).map(ClusterMember::heartbeats);
+        Optional.ofNullable(cluster).ifPresent(member -> member.follow(policies));
         Background started = Background.start(
                 client(), stores, groups(), clock, ticker, random, policies, heartbeats, pace, lifecycle);
         opened.push(started);

@@ -17,9 +17,6 @@ import java.util.List;
  * @param behind members that aren't taken in yet or lack much of the log: until they have it, they can stand in for nobody
  */
 public record MetadataGroup(GroupId id, List<NodeId> members, boolean founding, List<NodeId> behind) {
-    /** What a group grows to where there are so many metaservers: two may be lost one after the other, one at a time without a stop. */
-    public static final int FULL_SIZE = 3;
-
     public MetadataGroup {
         members = List.copyOf(members);
         behind = List.copyOf(behind);

@@ -1,6 +1,6 @@
 package io.coffer.deploy.cluster;
 
-import io.coffer.common.cluster.MetadataGroup;
+import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.io.FileSystem;
@@ -376,7 +376,7 @@ final class LocalCluster implements AutoCloseable {
         if (alike == 1) {
             throw new StartException(name + " is the only " + removed.command() + ": add another one first");
         }
-        if (removed.role() == Node.Role.METASERVER && alike == MetadataGroup.FULL_SIZE) {
+        if (removed.role() == Node.Role.METASERVER && alike == GroupSize.FOR_ONE_LOSS) {
             throw new StartException("with " + (alike - 1) + " metaservers none could fail: add another one first");
         }
         RootCredentials root = RootCredentials.find(environment, directory, new SecureRandom());

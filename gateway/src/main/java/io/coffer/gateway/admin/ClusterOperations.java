@@ -3,6 +3,7 @@ package io.coffer.gateway.admin;
 import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
@@ -123,7 +124,7 @@ final class ClusterOperations {
             }
             if (comesBack
                     && group.members().contains(removed)
-                    && group.members().size() <= MetadataGroup.FULL_SIZE) {
+                    && group.members().size() <= GroupSize.FOR_ONE_LOSS) {
                 throw new AdminException(
                         409,
                         "InUse",

@@ -1,6 +1,7 @@
 package io.coffer.gateway.admin;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
@@ -62,7 +63,7 @@ enum Redundancy {
         }
         // Who isn't taken in yet has no vote that would be missing, and most of those who vote have all that was
         // committed.
-        return up == members && group.behind().isEmpty() && members >= Math.min(MetadataGroup.FULL_SIZE, metaservers)
+        return up == members && group.behind().isEmpty() && members >= Math.min(GroupSize.FOR_ONE_LOSS, metaservers)
                 ? WHOLE
                 : DEGRADED;
     }

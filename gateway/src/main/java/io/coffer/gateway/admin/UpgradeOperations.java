@@ -2,6 +2,7 @@ package io.coffer.gateway.admin;
 
 import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
@@ -135,7 +136,7 @@ final class UpgradeOperations {
 
     private static void checkMembers(ClusterMap map, MetadataGroup group, List<String> obstacles) {
         int members = group.members().size();
-        if (members < MetadataGroup.FULL_SIZE) {
+        if (members < GroupSize.FOR_ONE_LOSS) {
             obstacles.add("metadata group %d has %s: it doesn't answer while one restarts"
                     .formatted(group.id().value(), members == 1 ? "1 member" : members + " members"));
         }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -40,6 +41,7 @@ public final class ClusterBackground implements Closeable {
                 new Settings(3, Duration.ofMinutes(5), Duration.ofMillis(500), Duration.ofSeconds(2));
     }
 
+    /** @param policies the names of the configured protection policies, once they are known */
     public static ClusterBackground start(
             MetadataClient client,
             Groups groups,
@@ -48,6 +50,7 @@ public final class ClusterBackground implements Closeable {
             WallClock clock,
             Ticker ticker,
             RandomGenerator random,
+            Supplier<List<String>> policies,
             Settings settings) {
         Calls calls = new Calls(client, clock, random);
         Duration busy = Settings.BUSY_PAUSE;
@@ -67,7 +70,12 @@ public final class ClusterBackground implements Closeable {
                 List.of(new BackgroundLoop.Task(
                         "membership of groups",
                         new GroupMembership(
-                                calls, groups, hosts, settings.bucketGroups(), movers, Limits.MOVES_PATIENCE),
+                                calls,
+                                groups,
+                                hosts,
+                                map -> new GroupPlan(map, settings.bucketGroups(), policies.get()),
+                                movers,
+                                Limits.MOVES_PATIENCE),
                         busy,
                         settings.membership())),
                 ticker);

@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +44,7 @@ final class GroupMembership implements Step {
     private final Calls calls;
     private final Groups groups;
     private final GroupHost.All hosts;
-    private final int bucketGroups;
+    private final Function<ClusterMap, GroupPlan> plans;
     private final Executor movers;
     private final Duration patience;
     private final Map<GroupId, Moves> moves = new HashMap<>();
@@ -56,11 +57,16 @@ final class GroupMembership implements Step {
      * @param patience how long a run waits for the moves that it began, so that the next one comes soon where there is more to do
      */
     GroupMembership(
-            Calls calls, Groups groups, GroupHost.All hosts, int bucketGroups, Executor movers, Duration patience) {
+            Calls calls,
+            Groups groups,
+            GroupHost.All hosts,
+            Function<ClusterMap, GroupPlan> plans,
+            Executor movers,
+            Duration patience) {
         this.calls = calls;
         this.groups = groups;
         this.hosts = hosts;
-        this.bucketGroups = bucketGroups;
+        this.plans = plans;
         this.movers = movers;
         this.patience = patience;
     }
@@ -109,7 +115,7 @@ final class GroupMembership implements Step {
             return Progress.DONE;
         }
         ClusterMap map = calls.map();
-        Optional<MetadataGroup> intent = new GroupPlan(map, bucketGroups).next();
+        Optional<MetadataGroup> intent = plans.apply(map).next();
         if (intent.isPresent()) {
             LOG.info(
                     "metadata group {} gets members {}",

@@ -1,6 +1,9 @@
 package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.FailureDomain;
+import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
@@ -11,16 +14,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
- * Which metaservers should have which groups: pure. Every group grows to three members as metaservers come, and the leaders are spread
+ * Which metaservers should have which groups: pure. Every group grows to its {@link GroupSize} as metaservers come, over as many failure domains as it can, and the leaders are spread
  * over its members. Members that are away stay: whether one is replaced is for an operator to say.
  */
 final class GroupPlan {
     private final ClusterMap map;
     private final int bucketGroups;
+    private final int size;
 
-    GroupPlan(ClusterMap map, int bucketGroups) {
+    /** @param configured the names of the protection policies that the cluster is configured with */
+    GroupPlan(ClusterMap map, int bucketGroups, List<String> configured) {
+        this.size = GroupSize.wanted(map, configured);
         this.map = map;
         this.bucketGroups = bucketGroups;
     }
@@ -28,9 +35,7 @@ final class GroupPlan {
     /** The next change of intent; empty when all is as it should be, or nobody is there to make it so. */
     Optional<MetadataGroup> next() {
         for (MetadataGroup group : groups()) {
-            Optional<NodeId> more = group.founding() || group.members().size() >= MetadataGroup.FULL_SIZE
-                    ? Optional.empty()
-                    : least(node -> !group.members().contains(node.id()), this::memberships);
+            Optional<NodeId> more = newMember(group);
             if (more.isPresent()) {
                 List<NodeId> members = new ArrayList<>(group.members());
                 members.add(more.get());
@@ -44,6 +49,34 @@ final class GroupPlan {
             }
         }
         return spread();
+    }
+
+    /** A group of three takes a fourth member only if a fifth is there too, because four bear no more losses than three. */
+    private Optional<NodeId> newMember(MetadataGroup group) {
+        List<Node> others =
+                available().filter(node -> !group.members().contains(node.id())).toList();
+        int members = group.members().size();
+        if (group.founding()
+                || members >= size
+                || members >= GroupSize.FOR_ONE_LOSS && members + others.size() < size) {
+            return Optional.empty();
+        }
+        return others.stream()
+                .min(Comparator.<Node>comparingLong(node -> neighbours(group, node, FailureDomain.HOST))
+                        .thenComparingLong(node -> neighbours(group, node, FailureDomain.RACK))
+                        .thenComparingLong(node -> neighbours(group, node, FailureDomain.SITE))
+                        .thenComparingLong(node -> memberships(node.id()))
+                        .thenComparing(node -> node.id().value()))
+                .map(Node::id);
+    }
+
+    private long neighbours(MetadataGroup group, Node node, FailureDomain level) {
+        String domain = FailureDomains.name(level, node);
+        return group.members().stream()
+                .map(map.nodes()::get)
+                .filter(member ->
+                        member != null && FailureDomains.name(level, member).equals(domain))
+                .count();
     }
 
     /**
@@ -74,12 +107,16 @@ final class GroupPlan {
                 .toList();
     }
 
-    private Optional<NodeId> least(Predicate<Node> eligible, ToLongFunction<NodeId> load) {
+    private Stream<Node> available() {
         return map.nodes().values().stream()
                 .filter(node -> node.role() == Node.Role.METASERVER
                         && node.state() == Node.State.UP
                         && !node.draining()
-                        && !node.peerAddress().isEmpty())
+                        && !node.peerAddress().isEmpty());
+    }
+
+    private Optional<NodeId> least(Predicate<Node> eligible, ToLongFunction<NodeId> load) {
+        return available()
                 .filter(eligible)
                 .map(Node::id)
                 .min(Comparator.comparingLong(load).thenComparing(NodeId::value));

@@ -27,6 +27,7 @@ final class WantedVolumes {
     static Set<VolumeKind> kinds(ClusterMap map, List<ProtectionPolicy> configured) {
         Set<VolumeKind> kinds = new LinkedHashSet<>();
         configured.forEach(policy -> kinds.addAll(policy.kinds()));
+        map.policies().values().forEach(policy -> kinds.addAll(policy.kinds()));
         return kinds;
     }
 

@@ -38,8 +38,13 @@ final class GroupMembershipTest {
     private final MemoryCluster cluster = new MemoryCluster(new ManualTime(0), 0);
 
     private final MemoryMetadata metadata = cluster.metadata;
-    private final GroupMembership membership =
-            new GroupMembership(cluster.calls(), cluster.groups, Host::new, 0, Runnable::run, Duration.ZERO);
+    private final GroupMembership membership = new GroupMembership(
+            cluster.calls(),
+            cluster.groups,
+            Host::new,
+            map -> new GroupPlan(map, 0, List.of()),
+            Runnable::run,
+            Duration.ZERO);
 
     @BeforeEach
     void threeMetaservers() {

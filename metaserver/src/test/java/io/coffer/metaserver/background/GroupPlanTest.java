@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import java.util.ArrayList;
@@ -21,6 +23,9 @@ final class GroupPlanTest {
     private final List<Node> nodes = new ArrayList<>();
     private final Map<GroupId, MetadataGroup> groups = new TreeMap<>();
 
+    private final List<ProtectionPolicy> stored = new ArrayList<>();
+    private String configured = "replica-2";
+
     private static NodeId id(int number) {
         return new NodeId(new UUID(1, number));
     }
@@ -31,7 +36,7 @@ final class GroupPlanTest {
 
     private Optional<MetadataGroup> next(int bucketGroups) {
         ClusterMap map = ClusterMap.of(1, nodes, List.of(), List.of(), List.copyOf(groups.values()));
-        return new GroupPlan(map, bucketGroups).next();
+        return new GroupPlan(map.withPolicies(stored), bucketGroups, List.of(configured)).next();
     }
 
     /** Does what is planned until nothing is; a group that is to be founded is founded. */
@@ -105,6 +110,58 @@ final class GroupPlanTest {
                 .isEqualTo(id(0));
         assertThat(groups.values())
                 .allSatisfy(group -> assertThat(group.members()).containsExactlyInAnyOrder(id(0), id(1), id(2)));
+    }
+
+    @Test
+    void groupsGrowToFiveForTwoLossesAndNeverToFour() {
+        configured = "ec-4+2";
+        for (int i = 0; i < 4; i++) {
+            metaserver(i, Node.State.UP);
+        }
+        metaserver(4, Node.State.DOWN);
+        system(0);
+        settle(2);
+        assertThat(groups.values())
+                .allSatisfy(group -> assertThat(group.members()).hasSize(3));
+        nodes.replaceAll(node -> node.withState(Node.State.UP));
+        metaserver(5, Node.State.UP);
+        settle(2);
+        assertThat(groups.values())
+                .allSatisfy(group -> assertThat(group.members()).hasSize(5));
+    }
+
+    @Test
+    void aPolicyInTheMapCountsLikeTheConfiguredOne() {
+        for (int i = 0; i < 5; i++) {
+            metaserver(i, Node.State.UP);
+        }
+        system(0);
+        settle(0);
+        assertThat(groups.get(GroupId.SYSTEM).members()).hasSize(3);
+        stored.add(ProtectionPolicy.of(new ProtectionScheme.Replicated(3)));
+        settle(0);
+        assertThat(groups.get(GroupId.SYSTEM).members()).hasSize(5);
+    }
+
+    @Test
+    void membersAreInDifferentRacksWhereTheyCanBe() {
+        for (int i = 0; i < 6; i++) {
+            nodes.add(new Node(
+                    id(i),
+                    Node.Role.METASERVER,
+                    "m" + i,
+                    "s/r" + i / 2 + "/h" + i,
+                    "h:1",
+                    "h:2",
+                    Node.State.UP,
+                    false));
+        }
+        system(0);
+        settle(3);
+        assertThat(groups.values())
+                .allSatisfy(group -> assertThat(group.members())
+                        .extracting(member -> member.value().getLeastSignificantBits() / 2)
+                        .containsExactlyInAnyOrder(0L, 1L, 2L));
     }
 
     @Test

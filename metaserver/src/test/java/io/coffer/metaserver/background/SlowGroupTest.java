@@ -43,8 +43,8 @@ final class SlowGroupTest {
     private final MemoryCluster cluster = new MemoryCluster(new ManualTime(0), 0);
 
     private final MemoryMetadata metadata = cluster.metadata;
-    private final GroupMembership membership =
-            new GroupMembership(cluster.calls(), cluster.groups, Host::new, 0, movers, Duration.ZERO);
+    private final GroupMembership membership = new GroupMembership(
+            cluster.calls(), cluster.groups, Host::new, map -> new GroupPlan(map, 0, List.of()), movers, Duration.ZERO);
 
     @BeforeEach
     void aMetaserverWasAdded() {

@@ -72,6 +72,15 @@ final class VolumeWideningTest {
     }
 
     @Test
+    void aVolumeThatAPolicyAsksForStaysAsItIs() {
+        ClusterMap map = ClusterMap.of(
+                        1, List.of(new Node(NODE, "site/rack/node", "")), DISKS, List.of(volume(current(1))))
+                .withPolicies(List.of(ProtectionPolicy.of(new ProtectionScheme.Replicated(1))));
+        assertThat(VolumeWidening.of(map, ProtectionPolicy.of(new ProtectionScheme.Replicated(3))))
+                .isEmpty();
+    }
+
+    @Test
     void aVolumeOnTheWayIsNotOneOfThePolicy() {
         assertThat(widened(volume(current(1)), "replica-3"))
                 .extracting(Volume::policy)
