@@ -25,7 +25,7 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
-import io.coffer.common.time.Ticker;
+import io.coffer.common.time.ManualTime;
 import io.coffer.common.time.WallClock;
 import io.coffer.gateway.client.ClusterMapCache;
 import io.coffer.gateway.client.DegradedWrites;
@@ -72,7 +72,8 @@ abstract class ObjectDataFixture {
     final MetadataService metadata =
             new MetadataService(group, InstantSource.system(), () -> random, Duration.ofSeconds(1));
     final ClusterMapCache maps = new ClusterMapCache(metadata, InstantSource.system());
-    final MemberHealth health = new MemberHealth(Ticker.SYSTEM);
+    final ManualTime time = new ManualTime(1);
+    final MemberHealth health = new MemberHealth(time);
     final ChunkPlaces places = new ChunkPlaces(
             maps,
             node -> Optional.of(store),

@@ -1,0 +1,85 @@
+package io.coffer.dataserver.repair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.io.fault.CrashableFileSystem;
+import io.coffer.common.time.ManualTime;
+import io.coffer.common.trace.Work;
+import io.coffer.dataserver.chunk.OpenStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+final class RepairBudgetTest {
+    private static final NodeId NODE = OpenStore.NODE;
+
+    private final ManualTime time = new ManualTime(1);
+    private final Bandwidth bandwidth = new Bandwidth(1000, time);
+
+    @AutoClose
+    private final OpenStore source = OpenStore.on(new CrashableFileSystem());
+
+    private final RepairBudget budget = new RepairBudget(bandwidth, node -> Optional.of(source.store), time);
+
+    RepairBudgetTest() throws Exception {
+        source.put(source.address(1), OpenStore.bytes(1, 100));
+        bandwidth.use(1 << 30);
+    }
+
+    /** Whether a volume of {@code ec-2+2} may be repaired although the bandwidth is used up. */
+    private boolean mayGoOn(int behind) {
+        List<Disk> disks = IntStream.range(0, 4)
+                .mapToObj(i -> new Disk(new DiskId(new UUID(2, i)), NODE, "", Disk.State.HEALTHY, 1, 1))
+                .toList();
+        List<Member> members = IntStream.range(0, 4)
+                .mapToObj(i -> new Member(NODE, disks.get(i).id()).behindSince(i < behind ? 1 : 0))
+                .toList();
+        Volume volume =
+                new Volume(new VolumeId(1), 1, "ec-2+2", ProtectionScheme.parse("ec-2+2"), Volume.State.OPEN, members);
+        return budget.grant(ClusterMap.of(1, List.of(new Node(NODE, "", "")), disks, List.of(volume)), volume)
+                        .bytes()
+                > 0;
+    }
+
+    private void readForASecond(Work work) throws Exception {
+        try (Work.Scope scope = work.enter()) {
+            for (int i = 0; i < 100; i++) {
+                source.get(source.address(1), 100);
+            }
+        }
+        time.advance(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void itYieldsToClientsButNotToOtherRepairs() throws Exception {
+        assertThat(mayGoOn(1)).as("before anything is known of clients").isFalse();
+        readForASecond(new Work("A1"));
+        assertThat(mayGoOn(1)).isFalse();
+
+        readForASecond(Work.NONE);
+        assertThat(mayGoOn(1)).isTrue();
+
+        readForASecond(new Work("A2"));
+        assertThat(mayGoOn(1)).isFalse();
+    }
+
+    @Test
+    void itYieldsToNobodyWhenTheNextLossWouldHurt() throws Exception {
+        readForASecond(new Work("A1"));
+
+        assertThat(mayGoOn(2)).isTrue();
+    }
+}
