@@ -3,6 +3,7 @@ package io.coffer.dataserver;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.ClusterId;
@@ -332,6 +333,9 @@ public final class DataServer implements AutoCloseable {
                         node, store, stores, obeyed, group, copyThreads, this::doubtfulVolumes, clock, ticker, random),
                 pace,
                 queue);
+        RepairRate rate = new RepairRate(ticker);
+        store.reportRepair(() -> new RepairReport(
+                rate.perSecond(engine.done().copiedBytes()), engine.waitingChunks(), engine.progress()));
         return RunningRepair.start(engine, new StrayChunks(node, store, stores, obeyed), copyThreads, threads);
     }
 

@@ -17,6 +17,7 @@ import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.remote.ClusterMapWatch;
 import io.coffer.common.metadata.remote.Connector;
+import io.coffer.common.repair.RepairOutlook;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
@@ -472,6 +473,11 @@ public final class MetaServer implements Closeable {
     /** Orphaned chunks that wait for an operator's word; known to the leader of the system group. Empty before background work began. */
     public Optional<HeldOrphans> heldOrphans() {
         return Optional.ofNullable(background).map(Background::heldOrphans);
+    }
+
+    /** How far the cluster's repair is; known to the leader of the system group. */
+    public Optional<RepairOutlook> repairOutlook() {
+        return Optional.ofNullable(background).flatMap(Background::repairOutlook);
     }
 
     /** The groups, as background work sees them. */

@@ -1,6 +1,7 @@
 package io.coffer.common.chunk;
 
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.id.DiskId;
 
 /**
@@ -11,6 +12,7 @@ import io.coffer.common.id.DiskId;
  * @param reason why it isn't healthy, for people; empty when it is
  * @param obeyedRevision the highest revision of the cluster map that the disk's node has obeyed, as the disk remembers it; 0 if it doesn't.
  *     Metadata with a lower one were restored from an older copy
+ * @param repair the report of the disk's node, which comes with the first of its disks; {@link RepairReport#IDLE} with the others
  */
 public record DiskStatus(
         DiskId disk,
@@ -21,7 +23,22 @@ public record DiskStatus(
         long liveBytes,
         long sequence,
         String reason,
-        long obeyedRevision) {
+        long obeyedRevision,
+        RepairReport repair) {
+    /** A disk without a report of repair. */
+    public DiskStatus(
+            DiskId disk,
+            String path,
+            Disk.State state,
+            long totalBytes,
+            long freeBytes,
+            long liveBytes,
+            long sequence,
+            String reason,
+            long obeyedRevision) {
+        this(disk, path, state, totalBytes, freeBytes, liveBytes, sequence, reason, obeyedRevision, RepairReport.IDLE);
+    }
+
     /** A disk that remembers no revision. */
     public DiskStatus(
             DiskId disk,
@@ -33,5 +50,10 @@ public record DiskStatus(
             long sequence,
             String reason) {
         this(disk, path, state, totalBytes, freeBytes, liveBytes, sequence, reason, 0);
+    }
+
+    public DiskStatus withRepair(RepairReport report) {
+        return new DiskStatus(
+                disk, path, state, totalBytes, freeBytes, liveBytes, sequence, reason, obeyedRevision, report);
     }
 }

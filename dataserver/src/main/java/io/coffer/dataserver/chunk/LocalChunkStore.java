@@ -10,6 +10,7 @@ import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.Deletion;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.chunk.LocatedChunk;
+import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,7 @@ public final class LocalChunkStore implements OwnChunks {
     private final Map<VolumeId, Long> epochs = new ConcurrentHashMap<>();
 
     private final CorruptionListener corruptions;
+    private volatile Supplier<RepairReport> repair = () -> RepairReport.IDLE;
     private final LongAdder clientBytes = new LongAdder();
 
     /** A store that has nothing repaired. */
@@ -218,6 +221,15 @@ public final class LocalChunkStore implements OwnChunks {
 
     @Override
     public List<DiskStatus> disks() {
-        return disks.values().stream().map(ChunkDisk::status).toList();
+        List<DiskStatus> statuses = new ArrayList<>();
+        for (ChunkDisk disk : disks.values()) {
+            statuses.add(statuses.isEmpty() ? disk.status().withRepair(repair.get()) : disk.status());
+        }
+        return List.copyOf(statuses);
+    }
+
+    /** From now on, {@link #disks} also tells how far this node's repair is. */
+    public void reportRepair(Supplier<RepairReport> reports) {
+        repair = reports;
     }
 }

@@ -1,9 +1,12 @@
 package io.coffer.deploy.admin;
 
+import io.coffer.common.unit.DataSize;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code coffer admin repair}. */
 @Command(
@@ -14,7 +17,7 @@ import picocli.CommandLine.Command;
 final class RepairCommand extends Noun {
     @Command(
             name = "status",
-            description = "How whole the volumes are, and which members wait for something.",
+            description = "How whole the volumes are, how fast repair goes, when it will end, and what holds it up.",
             mixinStandardHelpOptions = true)
     int status() throws AdminFailure {
         Map<String, List<String>> tables = new LinkedHashMap<>();
@@ -23,8 +26,27 @@ final class RepairCommand extends Noun {
                 "members",
                 List.of("volumeId", "index", "spare", "state", "node", "path", "from", "behindSince", "behindSeconds"));
         try (AdminClient client = admin.client()) {
-            admin.print(client.get("repair"), tables);
+            JsonNode status = client.get("repair");
+            admin.print(admin.printsJson() ? status : forPeople(status), tables);
+            if (!admin.printsJson()) {
+                status.path("obstacles").forEach(obstacle -> admin.print("\nHeld up: " + obstacle.asString("")));
+            }
         }
         return 0;
+    }
+
+    /** Gives the rate a unit and the unknown time a word. The obstacles are sentences, which get lines of their own. */
+    private static JsonNode forPeople(JsonNode status) {
+        ObjectNode shown = (ObjectNode) status.deepCopy();
+        shown.remove("obstacles");
+        if (status.has("bytesPerSecond")) {
+            shown.put(
+                    "bytesPerSecond",
+                    DataSize.ofBytes(status.path("bytesPerSecond").asLong(0)).rounded());
+        }
+        if (status.path("secondsLeft").asLong(0) < 0) {
+            shown.put("secondsLeft", "unknown");
+        }
+        return shown;
     }
 }

@@ -79,6 +79,7 @@ public final class Metrics implements AutoCloseable {
         add(figures::groups, GroupFigures.GROUP);
         add(figures::lifecycle, GroupFigures.LIFECYCLE);
         add(figures::orphans, GroupFigures.ORPHANS);
+        one(meta::repairOutlook, RepairFigures.OUTLOOK);
     }
 
     /** Nodes, as the leader of the system group hears them. */

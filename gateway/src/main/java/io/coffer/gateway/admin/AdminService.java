@@ -164,7 +164,7 @@ public final class AdminService implements ExchangeHandler {
                 route("PUT", "backup/schedule", backups::putSchedule),
                 route("DELETE", "backup/schedule", backups::deleteSchedule),
                 route("GET", "volumes", cluster::listVolumes),
-                route("GET", "repair", cluster::repairStatus),
+                route("GET", "repair", new RepairOperations(parts)::status),
                 route("POST", "verify", new VerifyOperations(parts.verifier())::verify),
                 route("GET", "kms/keys", masterKeys::list),
                 route("POST", "kms/keys", masterKeys::create),

@@ -168,11 +168,6 @@ final class ClusterOperations {
 
     // The whole
 
-    /** How whole the volumes are. */
-    Object repairStatus(AdminRequest request) throws RefusedException, RequestException {
-        return RepairJson.of(map(), clock.millis());
-    }
-
     Object status(AdminRequest request) throws RefusedException, RequestException {
         ClusterMap map = map();
         ClusterId cluster = metadata.ask(new ClusterQuery.GetClusterId()).cluster();

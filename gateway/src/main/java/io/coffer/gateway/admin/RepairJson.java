@@ -7,12 +7,16 @@ import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.UnsettledMember;
 import io.coffer.common.id.DiskId;
+import io.coffer.common.repair.RepairOutlook;
 import java.util.List;
 
 /**
  * How whole the volumes are, and what is being done about those that aren't.
  *
- * @param redundancy {@link Redundancy} in one word, of the volumes alone
+ * @param redundancy {@link Redundancy} in one word, of the volumes alone; never {@code WHOLE} before repair is done
+ * @param repair {@link RepairOutlook.State} in one word; the members from {@code leftBytes} to {@code obstacles} are the outlook's
+ * @param secondsLeft -1 if it is unknown
+ * @param expectedEnd a time, {@code unknown}, or empty when repair is done
  * @param whole volumes that have all their copies
  * @param degraded volumes that lack copies and take writes all the same
  * @param atRisk volumes that take no writes, and can be read
@@ -25,6 +29,7 @@ import java.util.List;
  */
 record RepairJson(
         String redundancy,
+        String repair,
         int volumes,
         int whole,
         int degraded,
@@ -32,6 +37,15 @@ record RepairJson(
         int unavailable,
         int membersBehind,
         int membersGone,
+        long leftBytes,
+        int uncountedMembers,
+        long bytesPerSecond,
+        long secondsLeft,
+        String expectedEnd,
+        long waitingChunks,
+        long standIns,
+        long standInBytes,
+        List<String> obstacles,
         List<Exposed> exposure,
         List<UnsettledSlot> members,
         int moreMembers) {
@@ -81,12 +95,15 @@ record RepairJson(
         }
     }
 
-    static RepairJson of(ClusterMap map, long nowMillis) {
-        // What is left to copy is known to the dataservers alone: each has it among its metrics.
+    static RepairJson of(ClusterMap map, RepairOutlook outlook, long nowMillis) {
         RepairStatus status = RepairStatus.of(map);
         List<UnsettledMember> unsettled = UnsettledMember.of(map);
+        Redundancy redundancy = Redundancy.ofVolumes(status);
+        boolean done = outlook.state() == RepairOutlook.State.DONE;
+        long seconds = outlook.secondsLeft().orElse(-1);
         return new RepairJson(
-                Redundancy.ofVolumes(status).name(),
+                (redundancy == Redundancy.WHOLE && !done ? Redundancy.DEGRADED : redundancy).name(),
+                outlook.state().name(),
                 status.volumes(),
                 status.healthy(),
                 status.degraded(),
@@ -94,6 +111,15 @@ record RepairJson(
                 status.unavailable(),
                 status.membersBehind(),
                 status.membersGone(),
+                outlook.leftBytes(),
+                outlook.uncountedMembers(),
+                outlook.bytesPerSecond(),
+                seconds,
+                done ? "" : seconds < 0 ? "unknown" : ClusterJson.time(nowMillis + 1000 * seconds),
+                outlook.waitingChunks(),
+                outlook.standIns().waiting(),
+                outlook.standIns().bytes(),
+                outlook.obstacles(),
                 Exposure.of(map).stream()
                         .map(alike -> new Exposed(alike.spare(), alike.missing(), alike.volumes()))
                         .toList(),

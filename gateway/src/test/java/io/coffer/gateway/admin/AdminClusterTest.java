@@ -255,6 +255,9 @@ final class AdminClusterTest extends AdminFixture {
                 .isEqualTo("[{\"spare\":0,\"missing\":2,\"volumes\":1},"
                         + "{\"spare\":1,\"missing\":1,\"volumes\":1},{\"spare\":2,\"missing\":0,\"volumes\":1}]");
         assertThat(repair.get("membersBehind").asInt()).isEqualTo(3);
+        assertThat(repair.get("repair").asString()).isEqualTo("RUNNING");
+        assertThat(repair.get("uncountedMembers").asInt()).isEqualTo(3);
+        assertThat(repair.get("expectedEnd").asString()).isEqualTo("unknown");
         assertThat(repair.get("members")).hasSize(3);
         JsonNode first = repair.get("members").get(0);
         assertThat(first.get("volumeId").asString()).isEqualTo("3");

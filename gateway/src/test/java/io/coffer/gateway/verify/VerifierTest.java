@@ -255,9 +255,9 @@ class VerifierTest {
         put("k", standIn.asStandInFor(VolumeKind.of(coded.scheme())));
         store.beforeNextRead(() -> {
             store.bytes.clear();
-            group.tell(
-                    GROUP,
-                    new ReplaceStandIn(standIn.extent(), extent(coded, 10).extent(), coded.id()));
+            ExtentId successor = standIn.extent().successor(System.currentTimeMillis(), random);
+            shelve(coded, new byte[10], 10, successor);
+            group.tell(GROUP, new ReplaceStandIn(standIn.extent(), successor, coded.id()));
         });
         assertThat(verify(EVERYTHING)).isEmpty();
         assertThat(count(Count.WHOLE)).isOne();
@@ -397,7 +397,11 @@ class VerifierTest {
 
     /** Puts an extent's chunks on their members. Bytes beyond {@code length} go into the padding. */
     private ExtentSlice shelve(Volume volume, byte[] bytes, int length, long bornMillis) {
-        ExtentSlice slice = new ExtentSlice(ExtentId.create(bornMillis, random), volume.id(), GROUP, length, 0, length);
+        return shelve(volume, bytes, length, ExtentId.create(bornMillis, random));
+    }
+
+    private ExtentSlice shelve(Volume volume, byte[] bytes, int length, ExtentId id) {
+        ExtentSlice slice = new ExtentSlice(id, volume.id(), GROUP, length, 0, length);
         ByteBuffer[] chunks = new ByteBuffer[volume.members().size()];
         Arrays.setAll(chunks, _ -> ByteBuffer.wrap(bytes.clone()));
         if (volume.scheme() instanceof ProtectionScheme.ErasureCoded code) {

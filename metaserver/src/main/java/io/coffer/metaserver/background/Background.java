@@ -7,6 +7,7 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.repair.RepairOutlook;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import java.io.Closeable;
@@ -34,12 +35,19 @@ public final class Background implements Closeable {
     private final ExecutorService deleting;
     private final LifecycleTally tally;
     private final OrphanNotes notes;
+    private final RepairWatch repair;
 
-    private Background(List<BackgroundLoop> loops, ExecutorService deleting, LifecycleTally tally, OrphanNotes notes) {
+    private Background(
+            List<BackgroundLoop> loops,
+            ExecutorService deleting,
+            LifecycleTally tally,
+            OrphanNotes notes,
+            RepairWatch repair) {
         this.loops = loops;
         this.deleting = deleting;
         this.tally = tally;
         this.notes = notes;
+        this.repair = repair;
     }
 
     /**
@@ -106,7 +114,9 @@ public final class Background implements Closeable {
         Chunks oneDisk = new Chunks(stores);
         DiskReporter.Statuses disks =
                 heartbeats.isPresent() ? node -> heartbeats.get().disks(node.id()) : node -> disks(stores, node);
+        RepairWatch repair = new RepairWatch(calls, disks, groups, ticker);
         List<BackgroundLoop> loops = List.of(
+                loop(ticker, "watch of repair", repair, Pace.BUSY_PAUSE, pace.disks()),
                 loop(
                         ticker,
                         "reclaim",
@@ -174,7 +184,7 @@ public final class Background implements Closeable {
                         lifecyclePace.busyPause(),
                         lifecyclePace.look()));
         loops.forEach(BackgroundLoop::start);
-        return new Background(loops, deleting, tally, notes);
+        return new Background(loops, deleting, tally, notes, repair);
     }
 
     private static BackgroundLoop loop(Ticker ticker, String name, Step step, Duration busyPause, Duration idlePause) {
@@ -212,6 +222,11 @@ public final class Background implements Closeable {
     /** Orphaned chunks that wait for an operator's word, as the leader of the system group knows them. */
     public HeldOrphans heldOrphans() {
         return notes.last();
+    }
+
+    /** How far the cluster's repair is; empty unless this server leads the system group. */
+    public Optional<RepairOutlook> repairOutlook() {
+        return repair.outlook();
     }
 
     @Override

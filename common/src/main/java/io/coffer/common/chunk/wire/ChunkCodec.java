@@ -12,6 +12,7 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.chunk.LocatedChunk;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
@@ -110,7 +111,8 @@ public final class ChunkCodec {
                     .setLiveBytes(status.liveBytes())
                     .setSequence(status.sequence())
                     .setReason(status.reason())
-                    .setObeyedRevision(status.obeyedRevision());
+                    .setObeyedRevision(status.obeyedRevision())
+                    .setRepair(status.repair().toMessage());
         }
         return m.build();
     }
@@ -126,7 +128,8 @@ public final class ChunkCodec {
                         status.getLiveBytes(),
                         status.getSequence(),
                         status.getReason(),
-                        status.getObeyedRevision()))
+                        status.getObeyedRevision(),
+                        RepairReport.fromMessage(status.getRepair())))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.NodeId;
@@ -70,7 +71,8 @@ public final class RpcCodec {
                     .setLiveBytes(disk.liveBytes())
                     .setSequence(disk.sequence())
                     .setReason(disk.reason())
-                    .setObeyedRevision(disk.obeyedRevision()));
+                    .setObeyedRevision(disk.obeyedRevision())
+                    .setRepair(disk.repair().toMessage()));
         }
         return m.build();
     }
@@ -89,7 +91,8 @@ public final class RpcCodec {
                                 disk.getLiveBytes(),
                                 disk.getSequence(),
                                 disk.getReason(),
-                                disk.getObeyedRevision())),
+                                disk.getObeyedRevision(),
+                                RepairReport.fromMessage(disk.getRepair()))),
                 m.getMillis(),
                 known(m.getOldestVersion(), m.getNewestVersion()),
                 m.hasSelf() ? Optional.of(Node.fromMessage(m.getSelf())) : Optional.empty());

@@ -1,0 +1,49 @@
+package io.coffer.common.cluster;
+
+import io.coffer.common.codec.Messages;
+import io.coffer.common.id.VolumeId;
+import io.coffer.proto.rpc.ChunkMessages;
+import java.util.List;
+
+/**
+ * What a dataserver says about its repair.
+ *
+ * @param bytesPerSecond what its members have been given lately
+ * @param waitingChunks single chunks that are damaged or missing and wait to be rebuilt
+ * @param members those that it is working on now
+ */
+public record RepairReport(long bytesPerSecond, int waitingChunks, List<MemberProgress> members) {
+    /** The report of a dataserver that has nothing to do, or whose release does not report. */
+    public static final RepairReport IDLE = new RepairReport(0, 0, List.of());
+
+    public RepairReport {
+        members = List.copyOf(members);
+    }
+
+    public ChunkMessages.RepairReport toMessage() {
+        ChunkMessages.RepairReport.Builder m = ChunkMessages.RepairReport.newBuilder()
+                .setBytesPerSecond(bytesPerSecond)
+                .setWaitingChunks(waitingChunks);
+        for (MemberProgress member : members) {
+            m.addMembersBuilder()
+                    .setVolume(member.volume().value())
+                    .setIndex(member.index())
+                    .setCopiedBytes(member.copiedBytes())
+                    .setLeftBytes(member.leftBytes());
+        }
+        return m.build();
+    }
+
+    public static RepairReport fromMessage(ChunkMessages.RepairReport m) {
+        return new RepairReport(
+                m.getBytesPerSecond(),
+                m.getWaitingChunks(),
+                Messages.map(
+                        m.getMembersList(),
+                        member -> new MemberProgress(
+                                new VolumeId(member.getVolume()),
+                                member.getIndex(),
+                                member.getCopiedBytes(),
+                                member.getLeftBytes())));
+    }
+}

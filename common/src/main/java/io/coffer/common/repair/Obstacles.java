@@ -1,0 +1,119 @@
+package io.coffer.common.repair;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Exposure;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.UnsettledMember;
+import io.coffer.common.cluster.UnsettledMember.State;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds what holds repair up, and says it in sentences that name the next step. */
+final class Obstacles {
+    /** Nodes or disks that one sentence names. */
+    private static final int MAX_NAMES = 5;
+
+    private Obstacles() {}
+
+    static List<String> ofMembers(ClusterMap map, List<UnsettledMember> unsettled) {
+        List<String> found = new ArrayList<>();
+        long unreadable = volumes(unsettled.stream().filter(member -> member.spare() < 0 && isAbsent(member)));
+        if (unreadable > 0) {
+            found.add("too few members are left to rebuild " + volumesInWords(unreadable)
+                    + ": bring nodes or disks back; 'admin verify' lists the affected objects");
+        }
+        long homeless = homeless(map, unsettled);
+        if (homeless > 0) {
+            found.add("no disk to rebuild " + volumesInWords(homeless) + " on: add a node or a disk");
+        }
+        String away = names(unsettled.stream()
+                .filter(member -> member.state() == State.AWAY)
+                .map(member -> label(map, member.member().node())));
+        if (!away.isEmpty()) {
+            found.add("no answer from " + away
+                    + ": start it, or its members are rebuilt elsewhere after liveness.lost-after");
+        }
+        String full = names(unsettled.stream()
+                .filter(member -> !isAbsent(member))
+                .map(member -> map.disks().get(member.member().disk()))
+                .filter(disk -> disk != null && disk.state() == Disk.State.READ_ONLY)
+                .map(disk -> label(map, disk.node()) + ":" + disk.path()));
+        if (!full.isEmpty()) {
+            found.add("members cannot be filled on " + full
+                    + ", which is full or read-only: make room, or drain the node");
+        }
+        return found;
+    }
+
+    static List<String> ofStandIns(ClusterMap map, StandInBacklog standIns) {
+        List<String> found = new ArrayList<>();
+        if (standIns.silentGroups() > 0) {
+            found.add("stand-ins are not counted in bucket groups that do not answer: " + standIns.silentGroups());
+        }
+        if (standIns.waiting() > 0 && map.volumes().values().stream().noneMatch(volume -> takesCodes(map, volume))) {
+            found.add("no coded volume has enough members to take the stand-ins: bring nodes back, or add some");
+        }
+        return found;
+    }
+
+    private static boolean takesCodes(ClusterMap map, Volume volume) {
+        int writeSpare = volume.scheme().writeQuorum() - volume.scheme().readQuorum();
+        return volume.scheme() instanceof ProtectionScheme.ErasureCoded
+                && volume.state() == Volume.State.OPEN
+                && Exposure.of(map, volume).spare() >= writeSpare;
+    }
+
+    /**
+     * The number of volumes that could be rebuilt if they had a disk. A gone member gets one within seconds if there is one, except that
+     * disks take only so many new members at a time. So while others are being rebuilt, a volume only counts if no disk could ever take it.
+     */
+    private static long homeless(ClusterMap map, List<UnsettledMember> unsettled) {
+        boolean rebuilding = unsettled.stream().anyMatch(member -> member.state() == State.REBUILDING);
+        List<Disk> usable = map.disks().values().stream()
+                .filter(disk -> isUsable(map, disk))
+                .toList();
+        return volumes(unsettled.stream()
+                .filter(member -> member.state() == State.GONE && member.spare() >= 0)
+                .filter(member -> !rebuilding || usable.stream().allMatch(disk -> holds(map, member.volume(), disk))));
+    }
+
+    private static boolean isUsable(ClusterMap map, Disk disk) {
+        Node node = map.nodes().get(disk.node());
+        return disk.state() == Disk.State.HEALTHY && node != null && node.state() == Node.State.UP && !node.draining();
+    }
+
+    private static boolean holds(ClusterMap map, VolumeId id, Disk disk) {
+        Volume volume = map.volumes().get(id);
+        return volume != null
+                && volume.members().stream().anyMatch(member -> member.disk().equals(disk.id()));
+    }
+
+    private static boolean isAbsent(UnsettledMember member) {
+        return member.state() == State.GONE || member.state() == State.AWAY;
+    }
+
+    private static long volumes(Stream<UnsettledMember> members) {
+        return members.map(UnsettledMember::volume).distinct().count();
+    }
+
+    private static String volumesInWords(long count) {
+        return count == 1 ? "1 volume" : count + " volumes";
+    }
+
+    private static String label(ClusterMap map, NodeId id) {
+        Node node = map.nodes().get(id);
+        return node == null ? id.toString() : node.label();
+    }
+
+    private static String names(Stream<String> names) {
+        List<String> all = names.distinct().sorted().toList();
+        String first = String.join(", ", all.subList(0, Math.min(all.size(), MAX_NAMES)));
+        return all.size() > MAX_NAMES ? first + " and " + (all.size() - MAX_NAMES) + " more" : first;
+    }
+}

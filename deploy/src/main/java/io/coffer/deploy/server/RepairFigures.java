@@ -1,0 +1,50 @@
+package io.coffer.deploy.server;
+
+import io.coffer.common.repair.RepairOutlook;
+import io.coffer.deploy.server.FigureTable.Figure;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+
+/** What the leader of the system group tells about the repair of the whole cluster. On other servers these figures are NaN. */
+final class RepairFigures {
+    static final List<Figure<Optional<RepairOutlook>>> OUTLOOK = List.of(
+            gauge(
+                    "coffer.cluster.repair.active",
+                    "1 while a member lacks something, or a chunk or a stand-in waits, else 0",
+                    outlook -> outlook.state() == RepairOutlook.State.DONE ? 0 : 1),
+            gauge(
+                    "coffer.cluster.repair.obstacles",
+                    "Things that hold repair up; admin repair status names them",
+                    outlook -> outlook.obstacles().size()),
+            gauge(
+                    "coffer.cluster.repair.left.bytes",
+                    "What members still lack, counted or estimated",
+                    RepairOutlook::leftBytes),
+            gauge(
+                    "coffer.cluster.repair.bytes.per.second",
+                    "The rate at which members are filled",
+                    RepairOutlook::bytesPerSecond),
+            gauge(
+                    "coffer.cluster.repair.left.seconds",
+                    "The expected time until every member has everything; NaN if it is unknown",
+                    outlook -> outlook.secondsLeft().isPresent()
+                            ? outlook.secondsLeft().getAsLong()
+                            : Double.NaN),
+            gauge(
+                    "coffer.standins.waiting",
+                    "Stand-ins that wait to be coded",
+                    outlook -> outlook.standIns().waiting()),
+            gauge(
+                    "coffer.standins.waiting.bytes",
+                    "Bytes of the stand-ins that wait to be coded",
+                    outlook -> outlook.standIns().bytes()));
+
+    private RepairFigures() {}
+
+    private static Figure<Optional<RepairOutlook>> gauge(
+            String name, String description, ToDoubleFunction<RepairOutlook> value) {
+        return Figure.gauge(
+                name, description, outlook -> outlook.map(value::applyAsDouble).orElse(Double.NaN));
+    }
+}

@@ -1,0 +1,100 @@
+package io.coffer.metaserver.background;
+
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.standin.ListStandIns;
+import io.coffer.common.repair.RepairOutlook;
+import io.coffer.common.repair.StandInBacklog;
+import io.coffer.common.time.Ticker;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Follows the repair of the whole cluster on the leader of the system group, for its metrics and its log. Steps are for one thread. */
+final class RepairWatch implements Step {
+    private static final Logger LOG = LoggerFactory.getLogger(RepairWatch.class);
+
+    /** Most members that are behind after a restart lack nothing, so a repair is only logged once it has lasted this long. */
+    private static final Duration FIRST_LINE_AFTER = Duration.ofSeconds(10);
+
+    private static final Duration BETWEEN_LINES = Duration.ofMinutes(1);
+
+    private final Calls calls;
+    private final DiskReporter.Statuses statuses;
+    private final Groups groups;
+    private final Ticker ticker;
+    private volatile @Nullable RepairOutlook last;
+
+    private long nextLineNanos;
+    private boolean logged;
+
+    RepairWatch(Calls calls, DiskReporter.Statuses statuses, Groups groups, Ticker ticker) {
+        this.calls = calls;
+        this.statuses = statuses;
+        this.groups = groups;
+        this.ticker = ticker;
+        this.nextLineNanos = ticker.nanos() + FIRST_LINE_AFTER.toNanos();
+    }
+
+    /** The last outlook; empty where this server does not lead, or could not find out. For any thread. */
+    Optional<RepairOutlook> outlook() {
+        return Optional.ofNullable(last);
+    }
+
+    @Override
+    public Progress run() throws MetadataUnavailableException, RefusedException, InterruptedException {
+        RepairOutlook now = null;
+        try {
+            now = groups.leads(GroupId.SYSTEM) ? look() : null;
+        } finally {
+            last = now;
+        }
+        log(now);
+        return Progress.DONE;
+    }
+
+    private RepairOutlook look() throws MetadataUnavailableException, RefusedException, InterruptedException {
+        ClusterMap map = calls.map();
+        List<DiskStatus> disks = map.nodes().values().stream()
+                .filter(node -> node.role() == Node.Role.DATASERVER && node.state() == Node.State.UP)
+                .flatMap(node -> statuses.of(node).stream())
+                .toList();
+        StandInBacklog standIns = StandInBacklog.NONE;
+        if (calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() >= KnownVersions.ERASURE_CODES) {
+            for (GroupId group : groups.all()) {
+                try {
+                    standIns = standIns.plus(calls.ask(group, new ListStandIns(null, 0)));
+                } catch (MetadataUnavailableException e) {
+                    standIns = standIns.plusSilentGroup();
+                }
+            }
+        }
+        return RepairOutlook.of(map, disks, standIns);
+    }
+
+    private void log(@Nullable RepairOutlook now) {
+        long nanos = ticker.nanos();
+        if (now == null || now.state() == RepairOutlook.State.DONE) {
+            if (logged && now != null) {
+                LOG.info("repair is done: every member has everything");
+            }
+            logged = false;
+            nextLineNanos = nanos + FIRST_LINE_AFTER.toNanos();
+        } else if (nanos - nextLineNanos >= 0) {
+            LOG.atLevel(now.state() == RepairOutlook.State.HELD_UP ? Level.WARN : Level.INFO)
+                    .log("repair: {}", now.describe());
+            logged = true;
+            nextLineNanos = nanos + BETWEEN_LINES.toNanos();
+        }
+    }
+}
