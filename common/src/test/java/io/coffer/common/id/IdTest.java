@@ -15,6 +15,18 @@ class IdTest {
     }
 
     @Test
+    void aSuccessorKeepsTheLowWordAndIsBornLaterEvenIfTheClockIsBehind() {
+        Random random = new Random(3);
+        ExtentId standIn = ExtentId.create(5000, random);
+        assertThat(standIn.successor(9000, random).birthMillis()).isEqualTo(9000);
+        ExtentId early = standIn.successor(1000, random);
+        assertThat(early.low()).isEqualTo(standIn.low());
+        assertThat(early.succeeds(standIn)).isTrue();
+        assertThat(standIn.succeeds(early)).isFalse();
+        assertThat(ExtentId.create(9000, random).succeeds(standIn)).isFalse();
+    }
+
+    @Test
     void idsSortByBirthAsNumbersAndAsText() {
         Random random = new Random(2);
         for (int i = 0; i < 1000; i++) {

@@ -19,6 +19,8 @@ import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.standin.ListStandIns;
+import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.time.ManualTime;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.machine.TestGroup;
@@ -38,7 +40,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /**
- * Uploads of any slowness, deletes, and background work that fails, restarts and stops between any two calls, in simulated time.
+ * Uploads and codings of stand-ins of any slowness, deletes, and background work that fails, restarts and stops between any two calls, in simulated time.
  * After every step each committed extent has all its chunks; when it is quiet again, nothing else has any.
  */
 final class ReclaimSim {
@@ -47,6 +49,9 @@ final class ReclaimSim {
     private static final int STEPS = 300;
 
     private record Upload(ExtentId extent, Volume volume, GroupId group) {}
+
+    /** A successor that is written and not yet committed. */
+    private record Coding(ExtentId standIn, Upload coded) {}
 
     @Test
     void whatIsCommittedStaysAndTheRestGoes() throws Exception {
@@ -68,7 +73,14 @@ final class ReclaimSim {
         final PartReleaser releaser = new PartReleaser(cluster.calls(), cluster.groups);
         final List<Volume> volumes = new ArrayList<>();
         final List<Upload> uploads = new ArrayList<>();
+        final List<Coding> codings = new ArrayList<>();
+
+        /** Where the bytes of each object are now, by the extent that it was written as, which is also its key. */
         final Map<ExtentId, Upload> committed = new HashMap<>();
+
+        /** Stand-ins that were replaced, and until when a download may still read them. */
+        final Map<Upload, Long> replaced = new HashMap<>();
+
         final WallClock skewed;
         double faultRate;
         Reclaimer reclaimer;
@@ -143,13 +155,18 @@ final class ReclaimSim {
             check();
             Set<ExtentId> stored = new HashSet<>();
             cluster.chunks.values().forEach(disk -> stored.addAll(disk.keySet()));
-            assertThat(stored).isEqualTo(committed.keySet());
+            assertThat(stored)
+                    .containsExactlyInAnyOrderElementsOf(
+                            committed.values().stream().map(Upload::extent).toList());
+            for (GroupId group : cluster.groups.all()) {
+                assertThat(waiting(group)).allMatch(slice -> committed.containsKey(slice.extent()));
+            }
             assertThat(cluster.groups.all())
                     .allSatisfy(group -> assertThat(cluster.released(group)).isEmpty());
         }
 
         private void step() throws InterruptedException {
-            switch (random.nextInt(10)) {
+            switch (random.nextInt(13)) {
                 case 0, 1, 2 -> begin();
                 case 3, 4 -> commit();
                 case 5 -> delete();
@@ -159,6 +176,8 @@ final class ReclaimSim {
                     background(reclaimer);
                 }
                 case 8 -> background(collector);
+                case 9 -> beginCoding();
+                case 10, 11 -> replace();
                 default -> restart();
             }
         }
@@ -176,8 +195,9 @@ final class ReclaimSim {
                 return;
             }
             Upload upload = uploads.remove(random.nextInt(uploads.size()));
+            ExtentSlice slice = new ExtentSlice(upload.extent(), upload.volume().id(), upload.group(), 1, 0, 1);
             Payload content = new Payload.Extents(
-                    List.of(new ExtentSlice(upload.extent(), upload.volume().id(), upload.group(), 1, 0, 1)));
+                    List.of(random.nextBoolean() ? slice : slice.asStandInFor(TestGroup.CODED_KIND)));
             try {
                 metadata.attempt(
                         upload.group(),
@@ -193,10 +213,53 @@ final class ReclaimSim {
             if (committed.isEmpty()) {
                 return;
             }
-            List<Upload> all = new ArrayList<>(committed.values());
-            Upload upload = all.get(random.nextInt(all.size()));
-            committed.remove(upload.extent());
-            metadata.tell(upload.group(), TestGroup.delete(upload.extent().toString(), null, Versioning.UNVERSIONED));
+            ExtentId key = List.copyOf(committed.keySet()).get(random.nextInt(committed.size()));
+            Upload upload = committed.remove(key);
+            metadata.tell(upload.group(), TestGroup.delete(key.toString(), null, Versioning.UNVERSIONED));
+        }
+
+        private List<ExtentSlice> waiting(GroupId group) {
+            return metadata.ask(group, new ListStandIns(null, STEPS)).extents();
+        }
+
+        /** Several gateways may code the same stand-in. Reclaiming doesn't depend on the scheme, so any volume will do. */
+        private void beginCoding() {
+            GroupId group = new GroupId(1 + random.nextInt(2));
+            List<ExtentSlice> waiting = waiting(group);
+            if (!waiting.isEmpty()) {
+                ExtentId standIn = waiting.get(random.nextInt(waiting.size())).extent();
+                Upload coded = new Upload(
+                        standIn.successor(time.millis(), random), volumes.get(random.nextInt(volumes.size())), group);
+                cluster.write(coded.volume(), coded.extent());
+                codings.add(new Coding(standIn, coded));
+            }
+        }
+
+        /** A coding stays on the list now and then, like one whose answer was lost. After a refusal its gateway may delete the chunks, or crash. */
+        private void replace() {
+            if (codings.isEmpty()) {
+                return;
+            }
+            Coding coding = codings.get(random.nextInt(codings.size()));
+            Upload coded = coding.coded();
+            if (random.nextInt(4) != 0) {
+                codings.remove(coding);
+            }
+            try {
+                metadata.attempt(
+                        coded.group(),
+                        new ReplaceStandIn(
+                                coding.standIn(), coded.extent(), coded.volume().id()));
+                Upload before = committed.replace(coding.standIn(), coded);
+                if (before != null && !before.equals(coded)) {
+                    replaced.put(before, time.millis() + io.coffer.metaserver.state.Limits.RETIRE_GRACE.toMillis());
+                }
+            } catch (RefusedException e) {
+                assertThat(e.refusal()).isIn(Refusal.SOURCE_CHANGED, Refusal.EXTENT_TOO_OLD);
+                if (random.nextBoolean()) {
+                    cluster.chunks.values().forEach(disk -> disk.remove(coded.extent()));
+                }
+            }
         }
 
         private static void background(Step step) throws InterruptedException {
@@ -210,6 +273,9 @@ final class ReclaimSim {
         }
 
         private void check() {
+            replaced.values().removeIf(until -> until <= skewed.millis());
+            assertThat(replaced.keySet())
+                    .allMatch(upload -> cluster.isComplete(upload.volume(), upload.extent()), "is still readable");
             assertThat(committed.values())
                     .allMatch(upload -> cluster.isComplete(upload.volume(), upload.extent()), "has all its chunks");
         }

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
+import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.common.metadata.bucket.BucketSettings;
@@ -36,6 +38,7 @@ import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.proto.metadata.CommandMessages;
@@ -198,6 +201,17 @@ class RaftLogEntryFormatTest {
                 .isEqualTo(batch);
     }
 
+    @Test
+    void theReplacementOfAStandInHasItsBytes() {
+        ReplaceStandIn replace = new ReplaceStandIn(new ExtentId(3, 4), new ExtentId(5, 4), new VolumeId(6));
+        CommandBatch batch = new CommandBatch(1, 0, List.of(new CommandBatch.Envelope(new RequestId(1, 2), replace)));
+        String golden = "080112430a12090100000000000000110200000000000000122d"
+                + "b2092a0a1209030000000000000011040000000000000012120905000000000000001104000000000000001806";
+        assertThat(HEX.formatHex(CommandBatchCodec.encode(batch).array())).isEqualTo(golden);
+        assertThat(CommandBatchCodec.decode(ByteBuffer.wrap(HEX.parseHex(golden))))
+                .isEqualTo(batch);
+    }
+
     private static CommandBatch settings() {
         PartitionSettings locked = new PartitionSettings(
                 Versioning.ENABLED,
@@ -342,7 +356,7 @@ class RaftLogEntryFormatTest {
                                 + ", 20 remove_node, 21 remove_disk, 22 mark_behind, 23 member_caught_up, 24 set_group, 25 create_tok"
                                 + "en, 26 redeem_token, 27 delete_token, 28 set_document, 29 set_bucket_setting, 30 set_bucket_document, 31 note_settings_applied, 32 set_group_behind, 40 begin_purge, 41 note_purge, 60 raise_cluster_version, 170 create_policy, 171 delete_policy, 172 set_default_policy, 101 open_partition, 102 close_partition, 10"
                                 + "3 reopen_partition, 104 put_object, 105 delete_object, 106 delete_objects, 107 create_upload, 108 "
-                                + "put_part, 109 complete_upload, 110 abort_upload, 111 forget_extents, 112 release_parts, 113 apply_settings, 114 change_version, 120 append_object, 121 compose_object, 122 rename_object, 123 purge_partition, 124 renew_seals, 140 raise_group_version");
+                                + "put_part, 109 complete_upload, 110 abort_upload, 111 forget_extents, 112 release_parts, 113 apply_settings, 114 change_version, 120 append_object, 121 compose_object, 122 rename_object, 123 purge_partition, 124 renew_seals, 140 raise_group_version, 150 replace_stand_in");
     }
 
     @Test

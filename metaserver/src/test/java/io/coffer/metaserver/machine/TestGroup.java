@@ -1,5 +1,6 @@
 package io.coffer.metaserver.machine;
 
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
@@ -32,6 +33,9 @@ import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.metadata.standin.ListStandIns;
+import io.coffer.common.metadata.standin.ReplaceStandIn;
+import io.coffer.common.metadata.standin.StandInsReply;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.CommandBatchCodec;
 import io.coffer.metaserver.command.Outcome;
@@ -42,6 +46,7 @@ import io.coffer.metaserver.rules.BucketGroupRules;
 import io.coffer.metaserver.rules.SystemGroupRules;
 import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.content.ReclaimRows;
+import io.coffer.metaserver.state.content.StandInQueue;
 import io.coffer.metaserver.store.CrashImage;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.GroupKind;
@@ -71,6 +76,9 @@ public final class TestGroup implements AutoCloseable {
     public static final AccountId OWNER = new AccountId("123456789012");
     public static final PartitionRef PARTITION = new PartitionRef(BUCKET, new PartitionId(3), 1);
     public static final String ETAG = "d41d8cd98f00b204e9800998ecf8427e";
+
+    public static final VolumeKind CODED_KIND = VolumeKind.parse("ec-4+2/rack");
+    public static final VolumeId CODED_VOLUME = new VolumeId(6);
 
     private static final long START_MILLIS = 1_760_000_000_000L;
 
@@ -239,6 +247,7 @@ public final class TestGroup implements AutoCloseable {
                 all.add("clock " + snapshot.get(Tables.NUMBERS, Tables.CLOCK));
                 all.add("expired " + snapshot.get(Tables.NUMBERS, Tables.EXPIRED));
                 all.add("releases head " + snapshot.get(Tables.NUMBERS, ReclaimRows.RELEASES_HEAD));
+                all.add("stand-ins " + StandInQueue.totals(snapshot));
                 all.add("extents head " + snapshot.get(Tables.NUMBERS, ReclaimRows.EXTENTS_HEAD));
             }
         }
@@ -318,6 +327,21 @@ public final class TestGroup implements AutoCloseable {
     /** A new extent, born now. */
     public ExtentSlice extent(long length) {
         return new ExtentSlice(ExtentId.create(nowMillis, random), new VolumeId(5), GROUP, length, 0, length);
+    }
+
+    /** A new stand-in, born now. */
+    public ExtentSlice standIn(long length) {
+        return extent(length).asStandInFor(CODED_KIND);
+    }
+
+    /** Names a new successor, born now, in {@link #CODED_VOLUME}. */
+    public ReplaceStandIn replacement(ExtentId standIn) {
+        return new ReplaceStandIn(standIn, standIn.successor(nowMillis, random), CODED_VOLUME);
+    }
+
+    /** The first page of the stand-ins that wait. */
+    public StandInsReply standIns() throws RefusedException {
+        return ask(new ListStandIns(null, Query.MAX_PAGE));
     }
 
     public ObjectCommand.PutObject putExtents(String key, Versioning versioning, ExtentSlice... slices) {

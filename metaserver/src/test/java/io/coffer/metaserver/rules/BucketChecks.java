@@ -116,7 +116,8 @@ final class BucketChecks {
                 .isEqualTo(version == model.versions(key).getFirst());
         assertThat(reply.version().parts()).isEqualTo(version.parts().size());
         assertThat(ModelBucket.pieces(reply.runs()))
-                .isEqualTo(ModelBucket.normalized(ModelBucket.slice(version.content(), offset, length)));
+                .isEqualTo(
+                        ModelBucket.normalized(ModelBucket.slice(model.forwarded(version.content()), offset, length)));
     }
 
     /** A removed version is readable for the grace, and never wrong. */
@@ -125,7 +126,7 @@ final class BucketChecks {
                 new ObjectQuery.ReadRuns(PARTITION, version.key(), new VersionId(sequence), 0, Long.MAX_VALUE);
         try {
             assertThat(ModelBucket.pieces(group.ask(query).runs()))
-                    .isEqualTo(ModelBucket.normalized(version.content()));
+                    .isEqualTo(ModelBucket.normalized(model.forwarded(version.content())));
         } catch (RefusedException e) {
             assertThat(e.refusal()).isEqualTo(Refusal.NO_SUCH_KEY);
             assertThat(group.nowMillis() - version.atMillis()).isGreaterThanOrEqualTo(Limits.RETIRE_GRACE.toMillis());
@@ -149,7 +150,7 @@ final class BucketChecks {
      */
     void reclaimed(Set<ExtentId> committed) throws RefusedException {
         Set<ExtentId> used = new HashSet<>();
-        model.pieces().forEach(piece -> {
+        model.forwarded(model.pieces()).forEach(piece -> {
             if (piece.extent() != null) {
                 used.add(piece.extent());
             }

@@ -31,6 +31,7 @@ import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
+import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.PartReply;
 import io.coffer.common.metadata.upload.UploadCommand;
@@ -113,7 +114,7 @@ class BucketGroupRulesSeededTest {
                     ? Versioning.UNVERSIONED
                     : random.nextInt(3) == 0 ? Versioning.SUSPENDED : Versioning.ENABLED;
         }
-        switch (random.nextInt(28)) {
+        switch (random.nextInt(32)) {
             case 0, 1, 2, 3, 4, 5 -> put();
             case 6, 7 -> copy();
             case 8, 9 -> delete();
@@ -127,6 +128,7 @@ class BucketGroupRulesSeededTest {
             case 20, 21, 22, 23 -> append();
             case 24, 25 -> compose();
             case 26 -> rename();
+            case 28, 29, 30, 31 -> replaceStandIn();
             default -> group.pass(random.nextInt(20_000));
         }
     }
@@ -490,6 +492,24 @@ class BucketGroupRulesSeededTest {
         model.uploads.remove(id);
     }
 
+    /** Mostly a recent one, which versions still use. A second gateway that has coded it as well comes too late. */
+    private void replaceStandIn() throws RefusedException {
+        List<ExtentSlice> waiting = group.standIns().extents();
+        if (waiting.isEmpty()) {
+            return;
+        }
+        int among = random.nextInt(4) == 0 ? waiting.size() : Math.min(3, waiting.size());
+        ExtentId standIn =
+                waiting.get(waiting.size() - 1 - random.nextInt(among)).extent();
+        ReplaceStandIn command = group.replacement(standIn);
+        tell(command, null);
+        model.successors.put(standIn, command.coded());
+        committed.add(command.coded());
+        tell(command, null);
+        ExtentId other = command.coded().successor(group.nowMillis(), random);
+        tell(new ReplaceStandIn(standIn, other, command.volume()), Refusal.SOURCE_CHANGED);
+    }
+
     private void maintain() throws RefusedException {
         switch (random.nextInt(12)) {
             case 0 -> group.restart();
@@ -572,7 +592,8 @@ class BucketGroupRulesSeededTest {
         }
         List<ExtentSlice> slices = new ArrayList<>();
         for (int i = random.nextInt(3); i >= 0; i--) {
-            ExtentSlice slice = group.extent(size + random.nextInt(10));
+            long length = size + random.nextInt(10);
+            ExtentSlice slice = random.nextInt(3) == 0 ? group.standIn(length) : group.extent(length);
             committed.add(slice.extent());
             slices.add(slice);
             content.add(Piece.of(slice));

@@ -15,6 +15,7 @@ import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
@@ -44,6 +45,7 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
+import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.wire.RandomRecords;
@@ -96,7 +98,14 @@ class LockedVersionsSeededTest {
     private ByteBuffer purged = ByteBuffer.allocate(0);
 
     /** A version that must stay, with at least this lock. */
-    private record Locked(String key, VersionSelector version, ExtentSlice extent, VersionLock lock) {}
+    private record Locked(String key, VersionSelector version, ExtentSlice extent, VersionLock lock) {
+        /** The bytes of a locked version may be coded; nothing else of it changes. */
+        Locked after(ReplaceStandIn c) {
+            long length = extent.length();
+            ExtentSlice coded = new ExtentSlice(c.coded(), c.volume(), GROUP, length, 0, length, extent.seal());
+            return extent.extent().equals(c.standIn()) ? new Locked(key, version, coded, lock) : this;
+        }
+    }
 
     /** Makes a command. */
     private interface Attack {
@@ -129,7 +138,10 @@ class LockedVersionsSeededTest {
         List<Attack> all = List.copyOf(attacks.values());
         BucketGroupCommand<?> command = all.get(random.nextInt(all.size())).aim();
         try {
-            if (group.tell(command) instanceof PurgedReply reply) {
+            Reply answer = group.tell(command);
+            if (command instanceof ReplaceStandIn replacement) {
+                locked.replaceAll(kept -> kept.after(replacement));
+            } else if (answer instanceof PurgedReply reply) {
                 purged = reply.last();
                 // What is locked stays in a bucket that is there again.
                 group.tell(new PartitionCommand.ReopenPartition(BUCKET, PARTITION.partition()));
@@ -155,7 +167,8 @@ class LockedVersionsSeededTest {
     private void lockAnother() throws RefusedException {
         group.tell(settings(Versioning.ENABLED, true));
         String key = key();
-        ExtentSlice extent = group.extent(Limits.MIN_PART_BYTES).withSeal(seal(SEALED_WITH));
+        ExtentSlice plain = group.extent(Limits.MIN_PART_BYTES).withSeal(seal(SEALED_WITH));
+        ExtentSlice extent = random.nextBoolean() ? plain : plain.asStandInFor(TestGroup.CODED_KIND);
         VersionLock lock = lock();
         VersionSelector version = switch (random.nextInt(4)) {
             case 0 -> assembled(key, extent, lock);
@@ -300,6 +313,7 @@ class LockedVersionsSeededTest {
         all.put(
                 ObjectCommand.PurgePartition.class,
                 () -> new ObjectCommand.PurgePartition(BUCKET, PARTITION.partition(), purged, random.nextInt(1, 50)));
+        all.put(ReplaceStandIn.class, this::anyReplacement);
         all.put(RenewSeals.class, this::anyRenewal);
         all.put(
                 ReclaimCommand.ForgetExtents.class,
@@ -340,6 +354,12 @@ class LockedVersionsSeededTest {
         } catch (RefusedException e) {
             throw new AssertionError(e);
         }
+    }
+
+    /** Aimed at extents that are no stand-ins as well. */
+    private ReplaceStandIn anyReplacement() {
+        Locked kept = aim();
+        return group.replacement((kept == null ? group.extent(1) : kept.extent()).extent());
     }
 
     private PartitionCommand.ApplySettings anySettings() {

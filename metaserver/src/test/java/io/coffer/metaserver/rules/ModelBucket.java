@@ -45,6 +45,18 @@ final class ModelBucket {
         }
     }
 
+    /** The coded extents by the stand-ins that they have replaced. Pieces go on naming the stand-in. */
+    final Map<ExtentId, ExtentId> successors = new HashMap<>();
+
+    /** Where the pieces are now. */
+    List<Piece> forwarded(List<Piece> content) {
+        return content.stream()
+                .map(piece -> successors.containsKey(piece.extent())
+                        ? new Piece(successors.get(piece.extent()), piece.offset(), piece.length(), "")
+                        : piece)
+                .toList();
+    }
+
     record Upload(String key, TreeMap<Integer, Part> parts) {}
 
     record Part(String etag, List<Piece> content) {}

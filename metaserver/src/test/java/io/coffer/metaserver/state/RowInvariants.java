@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.UploadId;
+import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.Forward;
 import io.coffer.metaserver.state.content.ReclaimRows;
 import io.coffer.metaserver.state.content.ReleaseTask;
+import io.coffer.metaserver.state.content.StandInQueue;
+import io.coffer.metaserver.state.content.StandInRows;
+import io.coffer.metaserver.state.content.StandInTotals;
 import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.state.content.StoredPiece;
 import io.coffer.metaserver.state.content.StoredRun;
@@ -28,6 +33,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -36,6 +42,8 @@ import org.jspecify.annotations.NullMarked;
 public final class RowInvariants {
     private final Reader reader;
     private final Map<ExtentId, Long> extentUses = new HashMap<>();
+    private final Map<ExtentId, Long> forwardUses = new HashMap<>();
+    private final Set<ExtentId> standIns = new TreeSet<>();
     private final Map<Long, Long> inlineUses = new HashMap<>();
     private final Map<UploadId, Long> assemblyUses = new HashMap<>();
     private final Map<Content.Chain, Long> chainUses = new HashMap<>();
@@ -53,6 +61,7 @@ public final class RowInvariants {
         rows.checkParts();
         rows.checkPieces();
         rows.checkUses();
+        rows.checkStandIns();
         rows.each(
                 ObjectRows.CLIENT_TOKENS,
                 (row, token) -> assertThat(rows.queued)
@@ -166,13 +175,46 @@ public final class RowInvariants {
             case Content.Runs(List<StoredRun> runs) -> {
                 for (StoredRun run : runs) {
                     switch (run) {
-                        case StoredRun.InExtent extent ->
-                            extentUses.merge(extent.slice().extent(), 1L, Long::sum);
+                        case StoredRun.InExtent extent -> use(extent.slice());
                         case StoredRun.InlineRow row -> inlineUses.merge(row.id(), 1L, Long::sum);
                     }
                 }
             }
         }
+    }
+
+    private void use(ExtentSlice stored) {
+        Forward forward = reader.get(StandInRows.FORWARDS, StandInRows.forward(stored.extent()));
+        extentUses.merge(forward == null ? stored.extent() : forward.coded(), 1L, Long::sum);
+        if (forward != null) {
+            assertThat(stored.standsInFor())
+                    .as("only marked slices are forwarded")
+                    .isNotNull();
+            forwardUses.merge(stored.extent(), 1L, Long::sum);
+        } else if (stored.standsInFor() != null) {
+            standIns.add(stored.extent());
+        }
+    }
+
+    private void checkStandIns() {
+        List<ExtentSlice> waiting = reader.all(StandInRows.WAITING, new byte[] {3});
+        assertThat(waiting.stream().map(ExtentSlice::extent).toList()).isEqualTo(List.copyOf(standIns));
+        long bytes = waiting.stream().mapToLong(ExtentSlice::extentLength).sum();
+        assertThat(StandInQueue.totals(reader))
+                .isEqualTo(
+                        waiting.isEmpty()
+                                ? null
+                                : new StandInTotals(
+                                        waiting.size(),
+                                        bytes,
+                                        waiting.getFirst().extent()));
+        Map<ExtentId, Long> forwards = new HashMap<>();
+        each(
+                StandInRows.FORWARDS,
+                new byte[] {4},
+                (row, forward) ->
+                        forwards.put(ContentRows.extentId(Arrays.copyOfRange(row, 1, row.length)), forward.runs()));
+        assertThat(forwards).isEqualTo(forwardUses);
     }
 
     private <V> void checkHead(Table<V> queue, byte[] part, byte[] headRow) {
