@@ -7,23 +7,20 @@ import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.restore.FoundChunks.Placed;
 import io.coffer.metaserver.store.AppliedIndex;
 import io.coffer.metaserver.store.GroupStore;
-import io.coffer.metaserver.store.Tables;
 import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,17 +29,20 @@ import org.jspecify.annotations.Nullable;
  * for the former metadata. The findings grow with the chunks and are kept in a scratch store. Used by one thread.
  */
 public final class DiskSurvey {
+    /** The scratch store follows no log, so every commit names this entry. */
+    static final AppliedIndex SCRATCH_INDEX = new AppliedIndex(1, 1);
+
     private static final int PAGE = 5000;
 
+    /** Begins the scratch rows of the chunks that the metadata need. */
+    private static final byte KNOWN = 'k';
+
     private final RestoredMetadata metadata;
-
-    /** Has a row for each known chunk that was found, and one for its extent. */
-    private final GroupStore found;
-
+    private final GroupStore scratch;
+    private final FoundChunks known = new FoundChunks();
     private final Map<NodeId, Node> nodes = new LinkedHashMap<>();
     private final Map<Member.Place, DiskStatus> disks = new LinkedHashMap<>();
-    private final Map<VolumeId, Map<Holder, Long>> holders = new HashMap<>();
-    private final Map<VolumeId, Long> extents = new HashMap<>();
+    private @Nullable Successors successors;
     private Unknown unknown = new Unknown(0, 0, Long.MAX_VALUE, 0);
 
     /** A disk that has chunks of one slot of a volume. */
@@ -52,16 +52,14 @@ public final class DiskSurvey {
      * Chunks that the metadata don't name, with the times at which the oldest and the newest were stored.
      */
     public record Unknown(long chunks, long bytes, long oldestMillis, long newestMillis) {
-        private Unknown with(ChunkDescriptor chunk) {
-            long born = chunk.address().extent().birthMillis();
-            return new Unknown(
-                    chunks + 1, bytes + chunk.length(), Math.min(oldestMillis, born), Math.max(newestMillis, born));
+        private Unknown with(long born, long length) {
+            return new Unknown(chunks + 1, bytes + length, Math.min(oldestMillis, born), Math.max(newestMillis, born));
         }
     }
 
     DiskSurvey(RestoredMetadata metadata, GroupStore scratch) {
         this.metadata = metadata;
-        this.found = scratch;
+        this.scratch = scratch;
     }
 
     /**
@@ -85,43 +83,48 @@ public final class DiskSurvey {
     }
 
     private void list(Member.Place place, ChunkStore chunks) throws ChunkException {
+        Successors later = successors();
         List<ChunkDescriptor> page = chunks.list(place.disk(), null, Long.MAX_VALUE, PAGE);
         while (!page.isEmpty()) {
-            Transaction tx = found.begin();
+            Transaction tx = scratch.begin();
             for (ChunkDescriptor chunk : page) {
-                if (metadata.knows(chunk.address().extent())) {
-                    note(tx, place, chunk.address());
-                } else {
-                    unknown = unknown.with(chunk);
+                ChunkAddress address = chunk.address();
+                if (metadata.knows(address.extent())) {
+                    note(tx, Placed.of(address), new Holder(address.index(), place));
+                } else if (!later.offer(tx, place, chunk)) {
+                    noteUnknown(address.extent(), chunk.length());
                 }
             }
-            found.commit(tx, new AppliedIndex(1, 1));
+            scratch.commit(tx, SCRATCH_INDEX);
             page = chunks.list(place.disk(), page.getLast().address().extent(), Long.MAX_VALUE, PAGE);
         }
     }
 
-    private void note(Transaction tx, Member.Place place, ChunkAddress chunk) {
-        Holder holder = new Holder(chunk.index(), place);
-        holders.computeIfAbsent(chunk.volume(), volume -> new LinkedHashMap<>()).merge(holder, 1L, Long::sum);
-        tx.put(Tables.NUMBERS, row(chunk.extent(), holder), 1L);
-        byte[] extent = ContentRows.extent(chunk.extent());
-        if (tx.get(Tables.NUMBERS, extent) == null) {
-            tx.put(Tables.NUMBERS, extent, 1L);
-            extents.merge(chunk.volume(), 1L, Long::sum);
+    /** Made at its first use, when the groups are open. */
+    Successors successors() {
+        if (successors == null) {
+            successors = new Successors(metadata, this, scratch);
         }
+        return successors;
     }
 
-    private static byte[] row(ExtentId extent, Holder holder) {
-        UUID disk = holder.place().disk().value();
-        return ByteBuffer.allocate(4 * Long.BYTES + Integer.BYTES)
-                .putLong(extent.high())
-                .putLong(extent.low())
-                .putLong(disk.getMostSignificantBits())
-                .putLong(disk.getLeastSignificantBits())
-                .putInt(holder.slot())
+    /** Notes a chunk that the restored metadata need, in a transaction of the scratch store. */
+    void note(Transaction tx, Placed placed, Holder holder) {
+        known.add(tx, listOf(placed.volume()), placed, holder);
+    }
+
+    void noteUnknown(ExtentId extent, long chunkBytes) {
+        unknown = unknown.with(extent.birthMillis(), chunkBytes);
+    }
+
+    private static byte[] listOf(VolumeId volume) {
+        return ByteBuffer.allocate(1 + Long.BYTES)
+                .put(KNOWN)
+                .putLong(volume.value())
                 .array();
     }
 
+    /** Complete once the metadata are renewed. */
     public Unknown unknown() {
         return unknown;
     }
@@ -136,29 +139,62 @@ public final class DiskSurvey {
         return disks;
     }
 
-    /** The volume with the members that have its chunks now. */
+    /** A volume of the backup, with the members that have its chunks now. */
     Volume relocate(Volume volume) {
-        return new VolumeRelocation(
-                        volume,
-                        holders.getOrDefault(volume.id(), Map.of()),
-                        extents.getOrDefault(volume.id(), 0L),
-                        disks.keySet())
-                .result();
+        long away = volume.members().stream()
+                .filter(member -> !disks.containsKey(member.place()))
+                .count();
+        Census census = census(volume.id(), volume.scheme().readQuorum() - away);
+        return new VolumeRelocation(volume, census.chunks, census.extents, disks.keySet()).result();
     }
 
-    /** Whether the volume's members have enough chunks of an extent to read it. */
-    boolean canRead(Volume volume, ExtentId extent) {
-        int needed = volume.scheme() instanceof ProtectionScheme.ErasureCoded coded ? coded.data() : 1;
-        for (int slot = 0; slot < volume.members().size() && needed > 0; slot++) {
+    /** A coded volume that was made after the backup, as its chunks show it. */
+    Volume discover(VolumeId id, VolumeKind kind) {
+        Census census = census(id, kind.scheme().readQuorum());
+        return VolumeRelocation.discover(id, kind, census.chunks, census.extents, disks.keySet());
+    }
+
+    /** The extents of one volume that were found, and how many of their chunks each disk has. */
+    private static final class Census {
+        final Map<Holder, Long> chunks = new LinkedHashMap<>();
+        long extents;
+    }
+
+    /**
+     * Counts the extents of which at least {@code fewestSlots} different chunks were found. The others can never be read again, mostly because they were
+     * deleted while a disk was away, and no member is behind for lacking them.
+     */
+    private Census census(VolumeId volume, long fewestSlots) {
+        Census census = new Census();
+        known.each(scratch.begin(), listOf(volume), (placed, holders) -> {
+            if (FoundChunks.slots(holders) >= fewestSlots) {
+                census.extents++;
+                holders.forEach(holder -> census.chunks.merge(holder, 1L, Long::sum));
+            }
+        });
+        return census;
+    }
+
+    /**
+     * How many more chunks of an extent the volume's members have than it takes to read it; negative if it can't be read. A chunk counts only in the slot
+     * that it was written for.
+     */
+    int spareChunks(@Nullable Volume volume, ExtentId extent) {
+        if (volume == null) {
+            return -1;
+        }
+        Placed placed = new Placed(extent, volume.id());
+        int found = 0;
+        for (int slot = 0; slot < volume.members().size(); slot++) {
             Member member = volume.members().get(slot);
-            if (has(extent, slot, member.place()) || has(extent, slot, member.previous())) {
-                needed--;
+            if (has(placed, slot, member.place()) || has(placed, slot, member.previous())) {
+                found++;
             }
         }
-        return needed == 0;
+        return found - volume.scheme().readQuorum();
     }
 
-    private boolean has(ExtentId extent, int slot, Member.@Nullable Place place) {
-        return place != null && found.begin().get(Tables.NUMBERS, row(extent, new Holder(slot, place))) != null;
+    private boolean has(Placed placed, int slot, Member.@Nullable Place place) {
+        return place != null && known.has(scratch.begin(), listOf(placed.volume()), placed, new Holder(slot, place));
     }
 }

@@ -1,11 +1,11 @@
 package io.coffer.metaserver.restore;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.Forwards;
 import io.coffer.metaserver.state.content.StoredPart;
 import io.coffer.metaserver.state.content.StoredPiece;
 import io.coffer.metaserver.state.content.StoredRun;
@@ -73,7 +73,8 @@ public final class LostVersions {
         return switch (content) {
             case Content.Runs(List<StoredRun> runs) -> {
                 for (StoredRun run : runs) {
-                    if (run instanceof StoredRun.InExtent(ExtentSlice slice) && !isThere(slice)) {
+                    if (run instanceof StoredRun.InExtent(ExtentSlice slice)
+                            && !isThere(Forwards.resolve(rows, slice))) {
                         yield false;
                     }
                 }
@@ -104,7 +105,6 @@ public final class LostVersions {
     }
 
     private boolean isThere(ExtentSlice slice) {
-        Volume volume = map.volumes().get(slice.volume());
-        return volume != null && disks.canRead(volume, slice.extent());
+        return disks.spareChunks(map.volumes().get(slice.volume()), slice.extent()) >= 0;
     }
 }

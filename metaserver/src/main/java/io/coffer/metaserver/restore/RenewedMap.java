@@ -2,16 +2,21 @@ package io.coffer.metaserver.restore;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.state.cluster.DiskReport;
 import io.coffer.metaserver.store.Transaction;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Makes the cluster map of a restored system group say what there is now, instead of what there was at the time of the backup. */
 final class RenewedMap {
@@ -47,8 +52,13 @@ final class RenewedMap {
         }
     }
 
-    /** Takes in the nodes and disks that were found, and puts each volume where its chunks are. */
-    void adopt(DiskSurvey survey) {
+    /**
+     * Takes in the nodes and disks that were found, and puts each volume where its chunks are.
+     *
+     * @param needed coded volumes that are added unless the backup has them
+     * @return all volumes, with their new members
+     */
+    Map<VolumeId, Volume> adopt(DiskSurvey survey, Map<VolumeId, VolumeKind> needed) {
         survey.nodes().forEach(this::put);
         survey.disks().forEach((place, disk) -> {
             tx.put(
@@ -63,14 +73,26 @@ final class RenewedMap {
                         new DiskReport(disk.sequence(), nowMillis));
             }
         });
-        for (Volume volume : before.volumes().values()) {
-            Volume moved = survey.relocate(volume);
-            // Disks refuse an epoch that is lower than one that they have seen.
-            long epoch = RestoredMetadata.after(volume.epoch(), nowMillis);
-            tx.put(
-                    ClusterRows.VOLUMES,
-                    ClusterRows.volume(volume.id()),
-                    new Volume(moved.id(), epoch, moved.policy(), moved.scheme(), moved.state(), moved.members()));
+        Map<VolumeId, Volume> volumes = new HashMap<>();
+        before.volumes().forEach((id, volume) -> volumes.put(id, survey.relocate(volume)));
+        needed.forEach((id, kind) -> volumes.computeIfAbsent(id, later -> survey.discover(id, kind)));
+        volumes.values().forEach(this::put);
+        return volumes;
+    }
+
+    private void put(Volume volume) {
+        // Disks refuse an epoch that is lower than one that they have seen.
+        long epoch = RestoredMetadata.after(volume.epoch(), nowMillis);
+        tx.put(
+                ClusterRows.VOLUMES,
+                ClusterRows.volume(volume.id()),
+                new Volume(volume.id(), epoch, volume.policy(), volume.scheme(), volume.state(), volume.members()));
+        for (Member member : volume.members()) {
+            byte[] row = ClusterRows.disk(member.disk());
+            if (tx.get(ClusterRows.DISKS, row) == null) {
+                // A made-up disk is like one that an operator has called lost: it is replaced, and then forgotten.
+                tx.put(ClusterRows.DISKS, row, new Disk(member.disk(), member.node(), "", Disk.State.FAILED, 0, 0));
+            }
         }
     }
 

@@ -167,7 +167,8 @@ public final class RestoredMetadata implements AutoCloseable {
             Transaction system = system().begin();
             RenewedMap map = new RenewedMap(system, map(), nowMillis);
             founder.ifPresent(map::replaceMetaservers);
-            map.adopt(survey);
+            Successors successors = survey.successors();
+            successors.replace(map.adopt(survey, successors.choose()), nowMillis);
             Map<GroupId, Map<Long, StoredPartition>> partitions =
                     new RenewedCluster(system, nowMillis).renew(notes, sealer, survey.unknown());
             Map<GroupId, LogPosition> positions = new TreeMap<>();
@@ -218,6 +219,11 @@ public final class RestoredMetadata implements AutoCloseable {
             store.commit(tx, store.applied());
             after = ((PurgedReply) reply).last();
         } while (after.hasRemaining());
+    }
+
+    /** The time of a group's last command. */
+    static long clockMillis(Transaction tx) {
+        return TimeUnit.MICROSECONDS.toMillis(number(tx, Tables.CLOCK));
     }
 
     private static long number(Transaction tx, byte[] row) {

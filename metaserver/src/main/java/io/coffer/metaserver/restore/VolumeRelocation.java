@@ -3,7 +3,12 @@ package io.coffer.metaserver.restore;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.metaserver.restore.DiskSurvey.Holder;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -12,18 +17,26 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Gives a restored volume the members that have its chunks. Since the backup, disks may have been replaced, nodes drained and copies added, and metadata name
  * volumes, not disks: with the old members, objects that are whole would be unreadable. Pure.
+ *
+ * <p>The slots of a coded volume have different bytes, so a disk never gets a slot only because it is left over: it may be away with the chunks of
+ * another. A slot without a disk gets one that is made up, and that the cluster replaces like a failed one.
  */
 final class VolumeRelocation {
     /** Marks a member that has to compare all its extents with the others, but counts as a source of what it has. */
     private static final long BEHIND_AT_ANY_AGE = Member.BEHIND_FROM_THE_START + 1;
 
     private final Volume volume;
+
+    /** The members that the backup knows; none if the volume was made after it. */
+    private final List<Member> former;
+
     private final Map<Holder, Long> chunks;
     private final long extents;
     private final Set<Member.Place> listed;
@@ -37,46 +50,83 @@ final class VolumeRelocation {
      * @param listed the disks whose content is known
      */
     VolumeRelocation(Volume volume, Map<Holder, Long> chunks, long extents, Set<Member.Place> listed) {
+        this(volume, volume.members(), chunks, extents, listed);
+    }
+
+    private VolumeRelocation(
+            Volume volume, List<Member> former, Map<Holder, Long> chunks, long extents, Set<Member.Place> listed) {
         this.volume = volume;
+        this.former = former;
         this.chunks = chunks;
         this.extents = extents;
         this.listed = listed;
     }
 
+    /** A coded volume that only its chunks tell of. It takes no new extents, since nobody has checked how its members are spread. */
+    static Volume discover(
+            VolumeId id, VolumeKind kind, Map<Holder, Long> chunks, long extents, Set<Member.Place> listed) {
+        List<Member> unknown = madeUp(listed, kind.scheme().width()).stream()
+                .map(place -> new Member(place.node(), place.disk()))
+                .toList();
+        Volume volume = new Volume(id, 1, kind.toString(), kind.scheme(), Volume.State.READ_ONLY, unknown);
+        return new VolumeRelocation(volume, List.of(), chunks, extents, listed).result();
+    }
+
     Volume result() {
+        boolean coded = volume.scheme() instanceof ProtectionScheme.ErasureCoded;
+        int before = volume.members().size();
+        int widest = coded ? before : ProtectionScheme.MAX_COPIES;
         chunks.keySet().stream()
-                .filter(holder -> listed.contains(holder.place()))
+                .filter(holder -> listed.contains(holder.place()) && holder.slot() < widest)
                 .sorted(Comparator.comparingLong(this::count)
                         .thenComparing(this::isAsBefore)
                         .reversed())
                 .forEach(holder -> assign(holder.slot(), holder.place()));
-        int before = volume.members().size();
         int width = places.isEmpty() ? before : Math.max(before, places.lastKey() + 1);
-        for (int slot = 0; slot < before; slot++) {
-            assign(slot, volume.members().get(slot).place());
+        for (int slot = 0; slot < former.size(); slot++) {
+            assign(slot, former.get(slot).place());
         }
         // What is left are slots of which nothing was found, and whose disk has another slot now or isn't known.
-        List<Member.Place> spare = Stream.concat(volume.members().stream().map(Member::place), listed.stream())
-                .toList();
-        for (int slot = 0; slot < width; slot++) {
-            for (Member.Place place : spare) {
-                assign(slot, place);
-            }
+        if (places.size() < width) {
+            fill(
+                    width,
+                    coded
+                            ? madeUp(listed, width)
+                            : Stream.concat(former.stream().map(Member::place), listed.stream())
+                                    .toList());
         }
         List<Member> members = IntStream.range(0, width)
                 .takeWhile(places::containsKey)
                 .mapToObj(this::member)
                 .toList();
-        // Only replicated volumes grow, and their policy is called like their scheme.
-        boolean grown = members.size() > before;
-        ProtectionScheme scheme = grown ? new ProtectionScheme.Replicated(members.size()) : volume.scheme();
-        return new Volume(
-                volume.id(),
-                volume.epoch(),
-                grown ? scheme.toString() : volume.policy(),
-                scheme,
-                volume.state(),
-                members);
+        if (members.size() == before) {
+            return new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), volume.state(), members);
+        }
+        // Only replicated volumes grow.
+        VolumeKind grown = new VolumeKind(
+                new ProtectionScheme.Replicated(members.size()),
+                VolumeKind.of(volume).across());
+        return new Volume(volume.id(), volume.epoch(), grown.toString(), grown.scheme(), volume.state(), members);
+    }
+
+    private void fill(int width, List<Member.Place> spare) {
+        for (int slot = 0; slot < width; slot++) {
+            for (Member.Place place : spare) {
+                assign(slot, place);
+            }
+        }
+    }
+
+    /** Disks that don't exist, on a node that does. All volumes get the same ones, so that there are few. */
+    private static List<Member.Place> madeUp(Set<Member.Place> listed, int count) {
+        NodeId node = listed.stream()
+                .map(Member.Place::node)
+                .min(Comparator.comparing(NodeId::value))
+                .orElseThrow();
+        return IntStream.range(0, count)
+                .mapToObj(number -> UUID.nameUUIDFromBytes((node + " " + number).getBytes(StandardCharsets.UTF_8)))
+                .map(id -> new Member.Place(node, new DiskId(id)))
+                .toList();
     }
 
     private void assign(int slot, Member.Place place) {
@@ -94,7 +144,7 @@ final class VolumeRelocation {
     }
 
     private Optional<Member> before(int slot) {
-        return slot < volume.members().size() ? Optional.of(volume.members().get(slot)) : Optional.empty();
+        return slot < former.size() ? Optional.of(former.get(slot)) : Optional.empty();
     }
 
     private Member member(int slot) {
@@ -113,7 +163,7 @@ final class VolumeRelocation {
 
     /** Whether the slot was added since the backup, and a member that is away may have extents that were not yet copied to it. */
     private boolean mayBeHalfFilled(int slot) {
-        return before(slot).isEmpty() && volume.members().stream().anyMatch(member -> !listed.contains(member.place()));
+        return before(slot).isEmpty() && former.stream().anyMatch(member -> !listed.contains(member.place()));
     }
 
     /** Another disk that may have what the slot's disk lacks: one with chunks of the slot, or one that had the slot and is away. */

@@ -152,6 +152,11 @@ public final class MemoryCluster implements ChunkStores, AutoCloseable {
         }
     }
 
+    /** Puts one chunk on its disk. */
+    public void write(ChunkDescriptor chunk) {
+        chunks.get(chunk.address().disk()).put(chunk.address().extent(), chunk);
+    }
+
     boolean isComplete(Volume volume, ExtentId extent) {
         return volume.members().stream()
                 .allMatch(member -> chunks.get(member.disk()).containsKey(extent));

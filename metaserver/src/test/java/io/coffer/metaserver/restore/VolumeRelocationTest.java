@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
@@ -101,5 +102,45 @@ final class VolumeRelocationTest {
         assertThat(members).extracting(Member::place).containsExactly(A, B);
         assertThat(members).extracting(Member::isCurrent).containsExactly(true, false);
         assertThat(members.getLast().isBehindFromTheStart()).isFalse();
+    }
+
+    private static Volume of(String kind, Member.Place... places) {
+        return new Volume(
+                new VolumeId(1),
+                1,
+                kind,
+                VolumeKind.parse(kind).scheme(),
+                Volume.State.OPEN,
+                on(places).members());
+    }
+
+    @Test
+    void aVolumeThatHasGrownKeepsItsSpread() {
+        assertThat(relocate(of("replica-1/rack", A), Map.of(new Holder(0, A), 10L, new Holder(1, B), 10L), A, B))
+                .isEqualTo(of("replica-2/rack", A, B));
+    }
+
+    @Test
+    void codedChunksDecideWhichSlotTheirDiskHas() {
+        Map<Holder, Long> chunks = Map.of(new Holder(0, C), 10L, new Holder(1, A), 10L, new Holder(2, B), 10L);
+        assertThat(relocate(of("ec-2+1", A, B, C), chunks, A, B, C)).isEqualTo(of("ec-2+1", C, A, B));
+    }
+
+    @Test
+    void aDiskThatIsAwayWithOneCodedSlotIsNotGivenAnother() {
+        List<Member> members = relocate(
+                        of("ec-2+1", A, B, C), Map.of(new Holder(0, B), 10L, new Holder(2, C), 10L), B, C)
+                .members();
+        assertThat(members.get(0).place()).isEqualTo(B);
+        assertThat(members.get(0).previous()).isEqualTo(A);
+        assertThat(members.get(1).place()).isNotIn(A, B, C);
+        assertThat(members.get(1).isBehindFromTheStart()).isTrue();
+    }
+
+    @Test
+    void aCodedVolumeNeverGrows() {
+        Volume volume = of("ec-2+1", A, B, C);
+        Map<Holder, Long> chunks = Map.of(new Holder(0, A), 10L, new Holder(1, B), 10L, new Holder(3, place(4)), 10L);
+        assertThat(relocate(volume, chunks, A, B, place(4))).isEqualTo(volume);
     }
 }

@@ -1,5 +1,7 @@
 package io.coffer.metaserver.state.standin;
 
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -42,17 +44,24 @@ public final class StandInRules {
             throw new RefusedException(Refusal.SOURCE_CHANGED, "stand-in " + c.standIn() + " no longer waits");
         }
         ContentRules.requireYoung(stamp, c.coded());
-        StoredExtent copies = ContentRules.requireExtent(tx, c.standIn());
+        replace(tx, standIn, c.coded(), c.volume(), stamp.nowMillis());
+        return Reply.DONE;
+    }
+
+    /**
+     * Replaces a stand-in that waits with an extent that the group doesn't know yet, however old that is.
+     *
+     * @param nowMillis not before the group's clock
+     */
+    public static void replace(Transaction tx, ExtentSlice standIn, ExtentId coded, VolumeId volume, long nowMillis) {
+        ExtentId id = standIn.extent();
+        StoredExtent copies = ContentRules.requireExtent(tx, id);
         tx.put(
                 ContentRows.EXTENTS,
-                ContentRows.extent(c.coded()),
-                new StoredExtent(c.volume(), copies.length(), copies.references(), 0));
-        tx.put(
-                StandInRows.FORWARDS,
-                StandInRows.forward(c.standIn()),
-                new Forward(c.coded(), c.volume(), copies.references()));
-        StandInQueue.remove(tx, c.standIn());
-        ReclaimQueue.add(tx, standIn.owner(), c.standIn(), copies, stamp.nowMillis() + Limits.RETIRE_GRACE.toMillis());
-        return Reply.DONE;
+                ContentRows.extent(coded),
+                new StoredExtent(volume, copies.length(), copies.references(), 0));
+        tx.put(StandInRows.FORWARDS, StandInRows.forward(id), new Forward(coded, volume, copies.references()));
+        StandInQueue.remove(tx, id);
+        ReclaimQueue.add(tx, standIn.owner(), id, copies, nowMillis + Limits.RETIRE_GRACE.toMillis());
     }
 }
