@@ -3,6 +3,7 @@ package io.coffer.common.cluster;
 import io.coffer.common.id.DiskId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,19 @@ public final class FailureDomains {
             case HOST -> name(FailureDomain.RACK, node) + '/' + part(parts, 2);
             case NODE, DISK -> name(FailureDomain.HOST, node) + '/' + node.id();
         };
+    }
+
+    /** Orders nodes by how few of some others share their host, then their rack, then their site. */
+    public static Comparator<Node> farthestFrom(Collection<Node> others) {
+        return Comparator.<Node>comparingLong(node -> sharing(FailureDomain.HOST, node, others))
+                .thenComparingLong(node -> sharing(FailureDomain.RACK, node, others))
+                .thenComparingLong(node -> sharing(FailureDomain.SITE, node, others));
+    }
+
+    private static long sharing(FailureDomain level, Node node, Collection<Node> others) {
+        return others.stream()
+                .filter(other -> name(level, other).equals(name(level, node)))
+                .count();
     }
 
     private static String part(String[] parts, int index) {

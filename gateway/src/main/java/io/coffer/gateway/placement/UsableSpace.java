@@ -2,50 +2,88 @@ package io.coffer.gateway.placement;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.Member;
-import io.coffer.common.cluster.ProtectionScheme;
-import io.coffer.common.cluster.Volume;
-import io.coffer.common.id.DiskId;
-import java.util.HashSet;
-import java.util.Set;
+import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.Spread;
+import io.coffer.common.cluster.VolumeKind;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
- * How many bytes of objects a protection policy has room for: those of the disks that its volumes are on, divided by what the scheme
- * stores of each byte.
+ * How many bytes of large objects a protection policy has room for. Every member of a volume stores the same amount, a disk has one member of a
+ * volume at most, and a failure domain only as many as the rule allows. So a disk or a domain that is much larger than the others can't be filled.
  *
  * @param total of disks that work
  * @param free of those that take writes
  */
 public record UsableSpace(long total, long free) {
+    private static final UsableSpace NONE = new UsableSpace(0, 0);
 
+    /** Of the policy with this name. While so many disks are missing that its code can't be written, it is the room for the copies that stand in. */
     public static UsableSpace of(ClusterMap map, String policy) {
-        long total = 0;
-        long free = 0;
-        ProtectionScheme scheme = null;
-        Set<DiskId> counted = new HashSet<>();
-        for (Volume volume : map.volumes().values()) {
-            if (!volume.policy().equals(policy)) {
-                continue;
-            }
-            scheme = volume.scheme();
-            for (Member member : volume.members()) {
-                Disk disk = map.disks().get(member.disk());
-                if (disk == null || disk.state() == Disk.State.FAILED || !counted.add(disk.id())) {
-                    continue;
-                }
-                total += disk.totalBytes();
-                free += disk.state() == Disk.State.HEALTHY ? disk.freeBytes() : 0;
-            }
+        Optional<ProtectionPolicy> found = map.policy(policy);
+        if (found.isEmpty()) {
+            return NONE;
         }
-        return scheme == null ? new UsableSpace(0, 0) : new UsableSpace(objects(total, scheme), objects(free, scheme));
+        FailureDomains domains = new FailureDomains(map);
+        VolumeKind large = found.get().kindFor(Long.MAX_VALUE);
+        UsableSpace space = of(domains, large);
+        return space.total > 0
+                ? space
+                : found.get()
+                        .standInFor(large)
+                        .map(copies -> of(domains, copies))
+                        .orElse(NONE);
     }
 
-    /** Bytes of objects that so many bytes of disks hold. */
-    private static long objects(long bytes, ProtectionScheme scheme) {
-        return switch (scheme) {
-            case ProtectionScheme.Replicated(int copies) -> bytes / copies;
-            case ProtectionScheme.ErasureCoded(int data, int parity) -> bytes / (data + parity) * data;
-        };
+    /** Of one kind of volume. Volumes that lack members count as long as they have their write quorum. */
+    public static UsableSpace of(FailureDomains domains, VolumeKind kind) {
+        Spread spread = domains.spread(kind);
+        List<Disk> disks = domains.serving();
+        int members = Math.min(
+                kind.scheme().width(),
+                domains.room(
+                        spread.level(),
+                        spread.most(),
+                        disks.stream().map(Disk::id).toList()));
+        if (members < kind.scheme().writeQuorum()) {
+            return NONE;
+        }
+        Collection<List<Disk>> groups = disks.stream()
+                .collect(Collectors.groupingBy(disk -> domains.domain(spread.level(), disk.id())))
+                .values();
+        long total = slotBytes(groups, spread.most(), members, Disk::totalBytes);
+        long free = slotBytes(
+                groups, spread.most(), members, disk -> disk.state() == Disk.State.HEALTHY ? disk.freeBytes() : 0);
+        // As many members as a read needs hold exactly the bytes of the objects.
+        return new UsableSpace(
+                total * kind.scheme().readQuorum(), free * kind.scheme().readQuorum());
+    }
+
+    /** The most bytes that each slot can have, summed over all volumes; found by bisection. */
+    private static long slotBytes(Collection<List<Disk>> domains, int most, int members, ToLongFunction<Disk> bytes) {
+        long fits = 0;
+        long tooMuch = domains.stream().flatMap(List::stream).mapToLong(bytes).sum() / members + 1;
+        while (tooMuch - fits > 1) {
+            long slot = fits + (tooMuch - fits) / 2;
+            long taken = 0;
+            for (List<Disk> domain : domains) {
+                taken += Math.min(
+                        most * slot,
+                        domain.stream()
+                                .mapToLong(disk -> Math.min(slot, bytes.applyAsLong(disk)))
+                                .sum());
+            }
+            if (taken >= members * slot) {
+                fits = slot;
+            } else {
+                tooMuch = slot;
+            }
+        }
+        return fits;
     }
 
     public long used() {

@@ -4,15 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.Member;
-import io.coffer.common.cluster.ProtectionScheme;
-import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.id.VolumeId;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class UsableSpaceTest {
@@ -26,31 +22,22 @@ class UsableSpaceTest {
         return new Disk(id(number), NODE, "/disk" + number, state, total, free);
     }
 
-    private static Volume volume(int number, String policy, String scheme, int... disks) {
-        List<Member> members =
-                IntStream.of(disks).mapToObj(disk -> new Member(NODE, id(disk))).toList();
-        return new Volume(new VolumeId(number), 1, policy, ProtectionScheme.parse(scheme), Volume.State.OPEN, members);
-    }
-
     @Test
-    void everyDiskOfAPolicyCountsOnceAndOnlyForWhatItCanDo() {
+    void everyDiskCountsOnlyForWhatItCanDo() {
         ClusterMap map = ClusterMap.of(
                 1,
-                List.of(),
+                List.of(new Node(NODE, "site/rack/node", "")),
                 List.of(
                         disk(1, Disk.State.HEALTHY, 1000, 600),
                         disk(2, Disk.State.HEALTHY, 1000, 400),
                         disk(3, Disk.State.READ_ONLY, 1000, 500),
                         disk(4, Disk.State.FAILED, 1000, 900),
                         disk(5, Disk.State.HEALTHY, 7000, 7000)),
-                List.of(
-                        volume(1, "two", "replica-2", 1, 2),
-                        volume(2, "two", "replica-2", 2, 3),
-                        volume(3, "two", "replica-2", 3, 4),
-                        volume(4, "coded", "ec-2+1", 1, 2, 5)));
-        assertThat(UsableSpace.of(map, "two")).isEqualTo(new UsableSpace(1500, 500));
-        assertThat(UsableSpace.of(map, "two").used()).isEqualTo(1000);
-        assertThat(UsableSpace.of(map, "coded")).isEqualTo(new UsableSpace(6000, 5332));
+                List.of());
+        assertThat(UsableSpace.of(map, "replica-1")).isEqualTo(new UsableSpace(10_000, 8000));
+        assertThat(UsableSpace.of(map, "replica-2")).isEqualTo(new UsableSpace(3000, 1000));
+        assertThat(UsableSpace.of(map, "replica-2").used()).isEqualTo(2000);
+        assertThat(UsableSpace.of(map, "ec-2+1")).isEqualTo(new UsableSpace(3000, 800));
         assertThat(UsableSpace.of(map, "none")).isEqualTo(new UsableSpace(0, 0));
     }
 }

@@ -19,6 +19,7 @@ import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.placement.DiskChoice;
 import io.coffer.gateway.client.ClusterMapCache;
 import io.coffer.gateway.client.DegradedWrites;
 import io.coffer.gateway.client.MemberHealth;

@@ -1,7 +1,6 @@
 package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.MetadataGroup;
@@ -11,6 +10,7 @@ import io.coffer.common.id.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -61,22 +61,15 @@ final class GroupPlan {
                 || members >= GroupSize.FOR_ONE_LOSS && members + others.size() < size) {
             return Optional.empty();
         }
+        List<Node> present = group.members().stream()
+                .map(map.nodes()::get)
+                .filter(Objects::nonNull)
+                .toList();
         return others.stream()
-                .min(Comparator.<Node>comparingLong(node -> neighbours(group, node, FailureDomain.HOST))
-                        .thenComparingLong(node -> neighbours(group, node, FailureDomain.RACK))
-                        .thenComparingLong(node -> neighbours(group, node, FailureDomain.SITE))
+                .min(FailureDomains.farthestFrom(present)
                         .thenComparingLong(node -> memberships(node.id()))
                         .thenComparing(node -> node.id().value()))
                 .map(Node::id);
-    }
-
-    private long neighbours(MetadataGroup group, Node node, FailureDomain level) {
-        String domain = FailureDomains.name(level, node);
-        return group.members().stream()
-                .map(map.nodes()::get)
-                .filter(member ->
-                        member != null && FailureDomains.name(level, member).equals(domain))
-                .count();
     }
 
     /**

@@ -8,6 +8,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.placement.DiskChoice;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -11,6 +11,7 @@ import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetClusterId;
 import io.coffer.common.metadata.cluster.VolumeCommand.CreateVolume;
+import io.coffer.common.placement.VolumePlan;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -11,6 +11,7 @@ import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.placement.VolumePlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.coffer.metaserver.background;
+package io.coffer.common.placement;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  * members, then the least used for its size, then the one that shares the fewest volumes with them: the more disks a lost one shares volumes with,
  * the more take part in its repair. It counts the memberships that it is told of.
  */
-final class DiskChoice {
+public final class DiskChoice {
     /** Sizes count in so many steps of the largest disk, so that disks of nearly the same size are equals. */
     private static final int SIZE_STEPS = 16;
 
@@ -43,7 +43,7 @@ final class DiskChoice {
 
     private record Candidate(Disk disk, boolean overloaded, long crowding, double load) {}
 
-    DiskChoice(ClusterMap map) {
+    public DiskChoice(ClusterMap map) {
         this.domains = new FailureDomains(map);
         this.usable = map.disks().values().stream()
                 .filter(disk -> isUsable(map, disk))
@@ -63,16 +63,16 @@ final class DiskChoice {
     }
 
     /** The disks that new members may be on. */
-    List<Disk> usable() {
+    public List<Disk> usable() {
         return usable;
     }
 
-    Spread spread(VolumeKind kind) {
+    public Spread spread(VolumeKind kind) {
         return spreads.computeIfAbsent(kind, domains::spread);
     }
 
     /** How many of the members it was told of are on a disk. */
-    int memberships(DiskId disk) {
+    public int memberships(DiskId disk) {
         return memberships.getOrDefault(disk, 0);
     }
 
@@ -82,18 +82,18 @@ final class DiskChoice {
     }
 
     /** Whether a disk has far more than its share. Such a disk comes last, or a small domain would be in every volume and limit them all. */
-    boolean isOverloaded(DiskId disk) {
+    public boolean isOverloaded(DiskId disk) {
         return memberships(disk) >= OVERLOAD * share(disk, usableMemberships) + OVERLOAD_SLACK;
     }
 
-    void count(List<Member> members) {
+    public void count(List<Member> members) {
         for (Member member : members) {
             count(member.disk(), members);
         }
     }
 
     /** Counts one disk more beside the others of a volume. */
-    void count(DiskId disk, List<Member> members) {
+    public void count(DiskId disk, List<Member> members) {
         memberships.merge(disk, 1, Integer::sum);
         usableMemberships += weights.containsKey(disk) ? 1 : 0;
         for (Member other : members) {
@@ -110,13 +110,13 @@ final class DiskChoice {
      * @param allowed false for disks that mustn't be it
      * @return empty if no disk is far enough from the others
      */
-    Optional<Disk> next(VolumeKind kind, Collection<DiskId> chosen, Predicate<Disk> allowed) {
+    public Optional<Disk> next(VolumeKind kind, Collection<DiskId> chosen, Predicate<Disk> allowed) {
         Spread spread = spread(kind);
         return best(spread, chosen, allowed.and(disk -> spread.admits(disk.id(), chosen)));
     }
 
     /** The best of the allowed disks beside those that are chosen. The caller sees to the rule. */
-    Optional<Disk> best(Spread spread, Collection<DiskId> chosen, Predicate<Disk> allowed) {
+    public Optional<Disk> best(Spread spread, Collection<DiskId> chosen, Predicate<Disk> allowed) {
         return usable.stream()
                 .filter(allowed)
                 .map(disk -> new Candidate(
@@ -138,18 +138,18 @@ final class DiskChoice {
     }
 
     /** Whether a volume's member can't serve and isn't expected back. */
-    static boolean isGone(ClusterMap map, Member member) {
+    public static boolean isGone(ClusterMap map, Member member) {
         return isGone(map, member.place());
     }
 
-    static boolean isGone(ClusterMap map, Member.Place place) {
+    public static boolean isGone(ClusterMap map, Member.Place place) {
         Node node = map.nodes().get(place.node());
         Disk disk = map.disks().get(place.disk());
         return node == null || node.state() == Node.State.LOST || disk == null || disk.state() == Disk.State.FAILED;
     }
 
     /** The members of a volume that have everything and aren't gone. */
-    static int liveCurrent(ClusterMap map, Volume volume) {
+    public static int liveCurrent(ClusterMap map, Volume volume) {
         return (int) volume.members().stream()
                 .filter(member -> member.isCurrent() && !isGone(map, member))
                 .count();

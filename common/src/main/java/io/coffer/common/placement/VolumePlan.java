@@ -1,4 +1,4 @@
-package io.coffer.metaserver.background;
+package io.coffer.common.placement;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * Which volumes of a kind are still needed, so that every disk has its share of them: a pure function of the cluster map. Volumes are
  * only ever added; a new disk gets volumes of its own, together with the least used of the others.
  */
-final class VolumePlan {
+public final class VolumePlan {
     /** Enough for writers not to queue behind one another where there are few disks. */
     private static final int MIN_VOLUMES = 4;
 
@@ -55,7 +55,7 @@ final class VolumePlan {
     }
 
     /** The volumes to create, in order, at most so many; none while too few disks are there for one. */
-    static List<Volume> missing(ClusterMap map, VolumeKind kind, int limit) {
+    public static List<Volume> missing(ClusterMap map, VolumeKind kind, int limit) {
         return new VolumePlan(map, kind).missing(limit);
     }
 
