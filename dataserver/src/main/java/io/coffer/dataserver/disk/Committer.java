@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the commits of one disk durable: all that wait, with one sync per segment they are in. A platform thread of its own, because
- * syncs block it; while it syncs, the next group gathers.
+ * Makes the commits of one disk durable: all that wait, with one sync per segment they are in, side by side (see
+ * {@link SegmentSyncs}). It has a platform thread of its own, because syncs block it; while it syncs, the next group gathers.
  *
  * <p>A failed write or sync fails the group, and every group after it: see {@link DiskHealth}.
  */
@@ -29,6 +29,7 @@ final class Committer implements AutoCloseable {
     private final DiskHealth health;
     private final CommitSequence sequence;
     private final MarksLog marksLog;
+    private final SegmentSyncs syncs;
     private final Thread thread;
     private final LongAdder groups = new LongAdder();
 
@@ -46,10 +47,17 @@ final class Committer implements AutoCloseable {
 
     private int answered;
 
-    Committer(String name, DiskHealth health, CommitSequence sequence, MarksLog marksLog, Threads threads) {
+    Committer(
+            String name,
+            DiskHealth health,
+            CommitSequence sequence,
+            MarksLog marksLog,
+            SegmentSyncs syncs,
+            Threads threads) {
         this.health = health;
         this.sequence = sequence;
         this.marksLog = marksLog;
+        this.syncs = syncs;
         this.thread = threads.unstarted(name, this::run);
     }
 
@@ -190,20 +198,8 @@ final class Committer implements AutoCloseable {
         if (ofMarks != null && !health.isAppendable()) {
             return new Results(written, ofMarks, ofMarks);
         }
-        ChunkException ofSync = sync(dirty);
+        ChunkException ofSync = syncs.syncAll(dirty);
         return new Results(written, ofMarks == null ? ofSync : ofMarks, ofSync);
-    }
-
-    private @Nullable ChunkException sync(Set<Segment> dirty) {
-        for (Segment segment : dirty) {
-            try {
-                segment.file().sync();
-            } catch (IOException e) {
-                LOG.error("sync of {} failed", segment, e);
-                return health.writeFailed(e);
-            }
-        }
-        return null;
     }
 
     /** Commits what waits, then ends. */

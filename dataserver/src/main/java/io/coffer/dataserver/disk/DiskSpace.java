@@ -33,6 +33,19 @@ final class DiskSpace {
         return segmentBytes;
     }
 
+    /**
+     * The size of the next segment while so many volume members are being written. Each of them holds the unwritten rest of a segment, which
+     * no other can use. Segments therefore shrink with the free space, or a small disk would be full of empty ones.
+     */
+    long segmentBytes(int openSegments) throws ChunkException {
+        if (openSegments <= Limits.FEW_OPEN_SEGMENTS) {
+            return segmentBytes;
+        }
+        long share = (sample().usableBytes() - reserveBytes) / openSegments;
+        long bytes = Math.max(Limits.MIN_SHARED_SEGMENT_BYTES, share / Limits.SEGMENTS_PER_SHARE);
+        return Math.min(segmentBytes, bytes - bytes % Limits.MIN_SHARED_SEGMENT_BYTES);
+    }
+
     long reserveBytes() {
         return reserveBytes;
     }

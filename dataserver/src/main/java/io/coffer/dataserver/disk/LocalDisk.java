@@ -7,6 +7,7 @@ import io.coffer.common.io.NoSpaceException;
 import io.coffer.common.io.StorageFile;
 import io.coffer.dataserver.format.DeadRecord;
 import io.coffer.dataserver.format.DiskIdentity;
+import io.coffer.dataserver.format.Limits;
 import io.coffer.dataserver.format.Mark;
 import io.coffer.dataserver.format.RecordLayout;
 import io.coffer.dataserver.format.SegmentEntry;
@@ -25,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One disk as a set of segments. Thread-safe; its threads are the committer and those of {@link LongWrites}.
+ * One disk as a set of segments. Thread-safe; its threads are the committer and those of {@link SegmentSyncs} and {@link LongWrites}.
  *
  * <p>A record is durable when its commit's outcome says so, and not before. What is where is for the index to know.
  *
@@ -41,6 +42,7 @@ public final class LocalDisk implements AutoCloseable {
     private final SegmentTable table;
     private final OpenSegments openSegments;
     private final CommitSequence sequence = new CommitSequence(1);
+    private final SegmentSyncs syncs;
     private final Committer committer;
     private final LongWrites longWrites;
     private boolean started;
@@ -62,7 +64,8 @@ public final class LocalDisk implements AutoCloseable {
                 files, segmentFiles, identity.disk(), health, space, options.marksSegmentBytes(), random);
         openSegments = new OpenSegments(table, health);
         MarksLog marksLog = new MarksLog(table, health, sequence, hooks.epochs, hooks.marksDurable);
-        committer = new Committer("commit " + directory.path(), health, sequence, marksLog, hooks.threads);
+        syncs = new SegmentSyncs("sync " + directory.path(), health, hooks.threads);
+        committer = new Committer("commit " + directory.path(), health, sequence, marksLog, syncs, hooks.threads);
         longWrites = new LongWrites("write " + directory.path(), hooks.threads);
     }
 
@@ -297,9 +300,30 @@ public final class LocalDisk implements AutoCloseable {
         table.prepare();
     }
 
-    /** Looks at the space again: a full disk may have room now. */
+    /**
+     * Looks at the space again: a full disk may have room now. When space is tight, open segments that hold more than their member's share of
+     * it are closed, so that {@link #trim} gives their rest to the other members.
+     */
     public void checkSpace() throws ChunkException {
         space.check(table.freeCount() > 0);
+        if (space.isTight()) {
+            long share = Limits.SEGMENTS_PER_SHARE * space.segmentBytes(openSegments.count());
+            openSegments.closeIf(segment -> segment.size() - segment.tail() > share && canBeTrimmed(segment));
+        }
+    }
+
+    private static boolean canBeTrimmed(Segment segment) {
+        try {
+            segment.pin();
+        } catch (IOException e) {
+            LOG.debug("{} stays open", segment, e);
+            return false;
+        }
+        try {
+            return segment.file().supportsPunchHole();
+        } finally {
+            segment.unpin();
+        }
     }
 
     public long totalBytes() {
@@ -342,6 +366,7 @@ public final class LocalDisk implements AutoCloseable {
     @Override
     public void close() throws IOException {
         stop();
+        syncs.close();
         longWrites.close();
         table.close();
         directory.close();

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The segment that each volume member's records go into at the moment. Thread-safe. */
@@ -65,12 +66,12 @@ final class OpenSegments {
             Segment current = slot.segment;
             if (current == null) {
                 closeIdlest(slot);
-                current = table.take(stream.volume, stream.member, recordBytes, reclaiming);
+                current = table.take(stream.volume, stream.member, recordBytes, reclaiming, slots.size());
                 slot.segment = current;
             }
             Region region = current.reserveIfReadable(recordBytes);
             if (region == null) {
-                Segment next = table.take(stream.volume, stream.member, recordBytes, reclaiming);
+                Segment next = table.take(stream.volume, stream.member, recordBytes, reclaiming, slots.size());
                 current.close();
                 slot.segment = next;
                 region = reserve(next, recordBytes);
@@ -111,6 +112,28 @@ final class OpenSegments {
                 }
             } finally {
                 slot.lock.unlock();
+            }
+        }
+    }
+
+    /** The number of volume members being written. */
+    int count() {
+        return slots.size();
+    }
+
+    /** Closes the segments that the caller picks. Their members still count, and get another segment with their next record. */
+    void closeIf(Predicate<Segment> picked) {
+        for (Slot slot : slots.values()) {
+            if (slot.lock.tryLock()) {
+                try {
+                    Segment segment = slot.segment;
+                    if (segment != null && picked.test(segment)) {
+                        segment.close();
+                        slot.segment = null;
+                    }
+                } finally {
+                    slot.lock.unlock();
+                }
             }
         }
     }

@@ -158,21 +158,27 @@ final class SegmentTable {
      * A segment to write the chunks of a volume member into, from the pool or a new one.
      *
      * @param reclaiming whether it is to make room elsewhere, for which a part of the reserve may be used
+     * @param openSegments the number of volume members being written, this one included
      */
-    Segment take(long volume, int member, long recordBytes, boolean reclaiming) throws ChunkException {
+    Segment take(long volume, int member, long recordBytes, boolean reclaiming, int openSegments)
+            throws ChunkException {
         if (reclaiming) {
             health.requireAppendable();
         } else {
             health.requireWritable();
         }
         long bytes = DiskOptions.segmentBytesFor(space.segmentBytes(), recordBytes);
+        long shrunk = DiskOptions.segmentBytesFor(space.segmentBytes(openSegments), recordBytes);
         try {
+            if (shrunk < bytes && space.hasRoom(shrunk)) {
+                return create(SegmentHeader.Kind.DATA, volume, member, shrunk, Segment.Phase.OPEN);
+            }
             Segment free = bytes == space.segmentBytes() ? reuse(freeData, volume, member) : null;
             if (free != null) {
                 return free;
             }
-            space.requireRoom(bytes, reclaiming);
-            return create(SegmentHeader.Kind.DATA, volume, member, bytes, Segment.Phase.OPEN);
+            space.requireRoom(shrunk, reclaiming);
+            return create(SegmentHeader.Kind.DATA, volume, member, shrunk, Segment.Phase.OPEN);
         } catch (IOException e) {
             throw e instanceof ChunkException known ? known : health.allocationFailed(e);
         }

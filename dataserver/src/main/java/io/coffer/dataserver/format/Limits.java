@@ -28,8 +28,20 @@ public final class Limits {
     /** Marks segments kept for reuse; one is enough for a delete on a full disk, two for a change of segments meanwhile. */
     public static final int MAX_FREE_MARKS_SEGMENTS = 2;
 
-    /** Volume members being written on one disk at a time; the idlest one's segment is closed for another. */
-    public static final int MAX_OPEN_SEGMENTS = 64;
+    /**
+     * Volume members being written on one disk at a time; the idlest one's segment is closed for another. A disk has about ten members for
+     * each kind of volume. With more members than this, nearly every record needs a new segment.
+     */
+    public static final int MAX_OPEN_SEGMENTS = 256;
+
+    /** Up to this many members being written, a disk gives each of them segments of the usual size. */
+    public static final int FEW_OPEN_SEGMENTS = 8;
+
+    /** With more of them, a new segment is at most its member's share of the free space divided by this ... */
+    public static final int SEGMENTS_PER_SHARE = 4;
+
+    /** ... but not smaller than this. */
+    public static final long MIN_SHARED_SEGMENT_BYTES = 1L << 20;
 
     /** Segment files of one disk kept open for reading. */
     public static final int MAX_OPEN_FILES = 512;
@@ -48,6 +60,9 @@ public final class Limits {
 
     /** Threads of one disk that wait for such writes; the disk takes no more from more of them. */
     public static final int LONG_WRITE_THREADS = 4;
+
+    /** Threads of one disk that sync segments beside its committer. They end when they are idle (decision 0024). */
+    public static final int SYNC_THREADS = 31;
 
     /** Changes of one disk that wait to be put into its index; appends wait when there are more. */
     public static final int MAX_WAITING_INDEX_CHANGES = 32 * 1024;

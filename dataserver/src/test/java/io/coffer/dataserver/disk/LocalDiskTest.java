@@ -2,15 +2,21 @@ package io.coffer.dataserver.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.fault.CrashableFileSystem;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class LocalDiskTest {
     private static final DiskDirectory.Owner OWNER =
@@ -20,11 +26,7 @@ final class LocalDiskTest {
     /** A reader that knows a segment from before it was freed looks at it for a moment. */
     @Test
     void aFreeSegmentThatIsPinnedIsUsedLater() throws Exception {
-        Random random = new Random(1);
-        DiskDirectory directory = DiskDirectory.open(new CrashableFileSystem(), "/disk", OWNER, 1000, random);
-        LocalDisk.Hooks hooks = new LocalDisk.Hooks(List::of, region -> {}, Threads.PLATFORM);
-        try (LocalDisk disk = LocalDisk.open(directory, OPTIONS, random, hooks, Map.of(), 1)) {
-            disk.start();
+        try (LocalDisk disk = started(new CrashableFileSystem(), OPTIONS)) {
             Segment free = disk.segments().stream()
                     .filter(segment -> segment.phase() == Segment.Phase.FREE && segment.size() == 1L << 20)
                     .findFirst()
@@ -38,5 +40,75 @@ final class LocalDiskTest {
             assertThat(region.segment()).isSameAs(free);
             region.abandon();
         }
+    }
+
+    @Test
+    void theMembersOfManyVolumesKeepTheirSegments() throws Exception {
+        try (LocalDisk disk = started(new CrashableFileSystem(), OPTIONS)) {
+            Set<Segment> used = new HashSet<>();
+            for (int record = 0; record < 3 * 200; record++) {
+                Region region = disk.reserve(1 + record % 200, 0, 4096, false);
+                used.add(region.segment());
+                region.abandon();
+            }
+            assertThat(used).hasSize(200);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"256, 26, 0.82", "1024, 60, 0.9"})
+    void aSmallDiskWithManyMembersIsFullOfRecordsAndNotOfEmptySegments(long diskMiB, int members, double part)
+            throws Exception {
+        try (LocalDisk disk = started(new CrashableFileSystem(4096, diskMiB << 20), DiskOptions.DEFAULT)) {
+            long promised = disk.freeBytes();
+            assertThat((double) fill(disk, members) / promised).isGreaterThan(part);
+        }
+    }
+
+    @Test
+    void idleMembersGiveUpTheirSegmentsWhenSpaceIsTight() throws Exception {
+        try (LocalDisk disk = started(new CrashableFileSystem(4096, 4L << 30), DiskOptions.DEFAULT)) {
+            long promised = disk.freeBytes();
+            for (int idle = 100; idle < 150; idle++) {
+                disk.reserve(idle, 0, 4096, false).abandon();
+            }
+            long stored = fill(disk, 10);
+            disk.checkSpace();
+            for (Segment segment : disk.segments()) {
+                if (segment.phase() == Segment.Phase.FULL) {
+                    disk.trim(segment);
+                }
+            }
+            disk.checkSpace();
+            stored += fill(disk, 10);
+            assertThat((double) stored / promised).isGreaterThan(0.95);
+        }
+    }
+
+    /** Takes room for records of random members until the disk is full, and returns their bytes. */
+    private static long fill(LocalDisk disk, int members) {
+        long recordBytes = 68 << 10;
+        Random random = new Random(1);
+        long stored = 0;
+        try {
+            while (true) {
+                Region region = disk.reserve(1 + random.nextInt(members), 0, recordBytes, false);
+                region.release();
+                region.settle();
+                stored += recordBytes;
+            }
+        } catch (ChunkException e) {
+            assertThat(e.error()).isEqualTo(ChunkError.DISK_FULL);
+            return stored;
+        }
+    }
+
+    private static LocalDisk started(CrashableFileSystem files, DiskOptions options) throws Exception {
+        Random random = new Random(1);
+        DiskDirectory directory = DiskDirectory.open(files, "/disk", OWNER, 1000, random);
+        LocalDisk.Hooks hooks = new LocalDisk.Hooks(List::of, region -> {}, Threads.PLATFORM);
+        LocalDisk disk = LocalDisk.open(directory, options, random, hooks, Map.of(), 1);
+        disk.start();
+        return disk;
     }
 }
