@@ -17,6 +17,7 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.rules.ModelBucket.Piece;
@@ -171,6 +172,25 @@ final class BucketChecks {
         Set<ExtentId> all = new HashSet<>(used);
         all.addAll(unreferenced);
         assertThat(all).containsAll(committed);
+    }
+
+    /** Replaces mostly a recent stand-in, which versions still use. A second gateway that has coded it as well comes too late. */
+    void replaceStandIn(Set<ExtentId> committed) throws RefusedException {
+        List<ExtentSlice> waiting = group.standIns().extents();
+        if (waiting.isEmpty()) {
+            return;
+        }
+        int among = random.nextInt(4) == 0 ? waiting.size() : Math.min(3, waiting.size());
+        ExtentId standIn =
+                waiting.get(waiting.size() - 1 - random.nextInt(among)).extent();
+        ReplaceStandIn command = group.replacement(standIn);
+        group.tell(command);
+        model.successors.put(standIn, command.coded());
+        committed.add(command.coded());
+        assertThat(group.tell(command)).isEqualTo(Reply.DONE);
+        ReplaceStandIn late =
+                new ReplaceStandIn(standIn, command.coded().successor(group.nowMillis(), random), command.volume());
+        assertThat(TestGroup.refusal(() -> group.tell(late))).isEqualTo(Refusal.SOURCE_CHANGED);
     }
 
     /** Extents whose chunks can be deleted. */

@@ -31,7 +31,6 @@ import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
-import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.PartReply;
 import io.coffer.common.metadata.upload.UploadCommand;
@@ -128,7 +127,7 @@ class BucketGroupRulesSeededTest {
             case 20, 21, 22, 23 -> append();
             case 24, 25 -> compose();
             case 26 -> rename();
-            case 28, 29, 30, 31 -> replaceStandIn();
+            case 28, 29, 30, 31 -> checks.replaceStandIn(committed);
             default -> group.pass(random.nextInt(20_000));
         }
     }
@@ -490,24 +489,6 @@ class BucketGroupRulesSeededTest {
                 new UploadCommand.AbortUpload(PARTITION, upload == null ? "a" : upload.key(), id),
                 upload == null ? Refusal.NO_SUCH_UPLOAD : null);
         model.uploads.remove(id);
-    }
-
-    /** Mostly a recent one, which versions still use. A second gateway that has coded it as well comes too late. */
-    private void replaceStandIn() throws RefusedException {
-        List<ExtentSlice> waiting = group.standIns().extents();
-        if (waiting.isEmpty()) {
-            return;
-        }
-        int among = random.nextInt(4) == 0 ? waiting.size() : Math.min(3, waiting.size());
-        ExtentId standIn =
-                waiting.get(waiting.size() - 1 - random.nextInt(among)).extent();
-        ReplaceStandIn command = group.replacement(standIn);
-        tell(command, null);
-        model.successors.put(standIn, command.coded());
-        committed.add(command.coded());
-        tell(command, null);
-        ExtentId other = command.coded().successor(group.nowMillis(), random);
-        tell(new ReplaceStandIn(standIn, other, command.volume()), Refusal.SOURCE_CHANGED);
     }
 
     private void maintain() throws RefusedException {

@@ -11,7 +11,6 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.cluster.Volume;
-import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.DiskId;
@@ -59,13 +58,10 @@ import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.state.cluster.DiskReport;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentRows;
-import io.coffer.metaserver.state.content.Forward;
 import io.coffer.metaserver.state.content.PartLayout;
 import io.coffer.metaserver.state.content.ReclaimRows;
 import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.state.content.Retired;
-import io.coffer.metaserver.state.content.StandInRows;
-import io.coffer.metaserver.state.content.StandInTotals;
 import io.coffer.metaserver.state.content.StoredAssembly;
 import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.state.content.StoredPart;
@@ -418,21 +414,6 @@ class MetadataRowsFormatTest {
                                         new StoredRun.InlineRow(SEQUENCE, 3)))),
                         "08071201611a220a200a1209341200c02cc8990111aa55aa55aa55aa551005180120808040280a30141a0b110100ceeeb54006001803"),
                 new Golden<>(
-                        "waiting stand-in",
-                        StandInRows.WAITING,
-                        WHOLE.asStandInFor(VolumeKind.parse("ec-4+2/rack")),
-                        "0a1209341200c02cc8990111aa55aa55aa55aa551005180120808040b2090b65632d342b322f7261636b"),
-                new Golden<>(
-                        "stand-in totals",
-                        StandInRows.TOTALS,
-                        new StandInTotals(2, 300, EXTENT),
-                        "080210ac021a1209341200c02cc8990111aa55aa55aa55aa55"),
-                new Golden<>(
-                        "forward",
-                        StandInRows.FORWARDS,
-                        new Forward(EXTENT, new VolumeId(6), 3),
-                        "0a1209341200c02cc8990111aa55aa55aa55aa5510061803"),
-                new Golden<>(
                         "due extent",
                         ReclaimRows.DUE_EXTENTS,
                         WHOLE,
@@ -612,12 +593,5 @@ class MetadataRowsFormatTest {
         byte[] half = ByteBuffer.allocate(3).put(new byte[] {0x2a, 0x7f, 1}).array();
         assertThatThrownBy(() -> ObjectRows.OBJECTS.codec().decode(half)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> ContentRows.PARTS.codec().decode(half)).isInstanceOf(IllegalArgumentException.class);
-    }
-
-    @Test
-    void rowsOfStandInsHaveTheirKeys() {
-        assertThat(HEX.formatHex(StandInRows.waiting(EXTENT))).isEqualTo("030199c82cc000123455aa55aa55aa55aa");
-        assertThat(HEX.formatHex(StandInRows.forward(EXTENT))).isEqualTo("040199c82cc000123455aa55aa55aa55aa");
-        assertThat(StandInRows.TOTALS_ROW).asString().isEqualTo("stand_ins");
     }
 }

@@ -1,4 +1,4 @@
-/** The rows that say where the bytes of versions and parts are, and the queue through which they are given back. */
+/** The rows that say where the bytes of versions and parts are, the queue through which they are given back, and the rows of stand-ins. */
 @NullMarked
 package io.coffer.metaserver.state.content;
 
