@@ -16,7 +16,7 @@ node:
 # Exactly one metaserver founds the cluster, at its first start.
 initialize: true
 founding:
-  # Copies of every object's data.
+  # Copies (replica-1 to replica-5) or an erasure code (ec-K+M) for buckets without a policy of their own.
   protection: replica-3
   # Raft groups that share the buckets.
   bucket-groups: 3

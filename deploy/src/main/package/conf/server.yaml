@@ -14,7 +14,8 @@ tls:
   enabled: false
 
 storage:
-  # replica-1 to replica-5: how many disks keep a copy. Empty: one copy on each of up to three disks.
+  # Copies (replica-1 to replica-5) or an erasure code (ec-K+M) for buckets without a policy of their own.
+  # Empty: one copy on each of up to three disks, and ec-4+2 for a new store of eight or more.
   protection: ""
 
 # Encryption of objects: 32 bytes in base64 (openssl rand -base64 32), without which encrypted data is lost. With it, everything is encrypted.

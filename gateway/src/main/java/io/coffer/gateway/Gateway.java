@@ -27,6 +27,7 @@ import io.coffer.gateway.client.ClusterMapCache;
 import io.coffer.gateway.client.DegradedWrites;
 import io.coffer.gateway.client.MemberHealth;
 import io.coffer.gateway.client.MetadataService;
+import io.coffer.gateway.client.Protections;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.ExchangeHandler;
 import io.coffer.gateway.kms.KeyStore;
@@ -165,6 +166,8 @@ public final class Gateway {
                 parts.secrets(),
                 settings.encryption().rewrapRate()));
         NewBuckets newBuckets = new NewBuckets(metadata, settings.s3().newBuckets());
+        Protections protections =
+                new Protections(metadata, maps, settings.writes().defaultPolicy(), Protections.VOLUME_PATIENCE);
         OperationCatalog catalog = new OperationCatalog(new OperationCatalog.Parts(
                 metadata,
                 reader,
@@ -177,6 +180,7 @@ public final class Gateway {
                 new PublicAccess(facts),
                 settings.s3().acls(),
                 newBuckets,
+                protections,
                 new ObjectEncryption(keys, settings.encryption().customerKeys(), parts.secrets()),
                 parts.random()));
         this.settings = settings.s3();
@@ -191,6 +195,7 @@ public final class Gateway {
                 node -> disks(parts.stores(), node),
                 accounts,
                 newBuckets,
+                protections,
                 keys,
                 rewraps,
                 new Verifier(metadata, maps, parts.stores(), Ticker.SYSTEM, parts.secrets(), Verifier.Budget.DEFAULT),

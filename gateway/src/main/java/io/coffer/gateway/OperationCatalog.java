@@ -3,6 +3,7 @@ package io.coffer.gateway;
 import io.coffer.gateway.access.acl.AclMode;
 import io.coffer.gateway.client.BucketDocuments;
 import io.coffer.gateway.client.MetadataService;
+import io.coffer.gateway.client.Protections;
 import io.coffer.gateway.object.BucketChanges;
 import io.coffer.gateway.object.BucketLifecycle;
 import io.coffer.gateway.object.BucketLister;
@@ -102,6 +103,7 @@ public final class OperationCatalog {
             PublicBlocks blocks,
             AclMode acls,
             NewBuckets newBuckets,
+            Protections protections,
             ObjectEncryption encryption,
             Supplier<RandomGenerator> random) {}
 
@@ -134,8 +136,11 @@ public final class OperationCatalog {
         ExpiryHeaders expiry = new ExpiryHeaders(parts.documents());
 
         offer(new ListBuckets(metadata), "");
-        offer(new CreateBucket(buckets, parts.lifecycle(), parts.changes(), lists, parts.newBuckets()), "");
-        offer(new HeadBucket(buckets), "");
+        offer(
+                new CreateBucket(
+                        buckets, parts.lifecycle(), parts.changes(), lists, parts.newBuckets(), parts.protections()),
+                "");
+        offer(new HeadBucket(buckets, parts.protections()), "");
         offer(new DeleteBucket(buckets, parts.lifecycle()), "");
         offer(new GetBucketLocation(buckets), "");
         offer(new GetBucketVersioning(buckets, parts.changes()), "");

@@ -19,6 +19,7 @@ public final class CatalogFixture {
             null,
             null,
             null,
+            null,
             null));
 
     private CatalogFixture() {}

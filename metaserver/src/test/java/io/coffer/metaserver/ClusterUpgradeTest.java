@@ -86,8 +86,8 @@ final class ClusterUpgradeTest {
                 cluster.start(1);
                 await().atMost(Servers.PATIENCE).until(() -> !cluster.dismissals.isEmpty());
                 assertThat(cluster.dismissals.getFirst())
-                        .isEqualTo("the cluster is at version 2, and the program of node " + cluster.node(1)
-                                + " knows 1: run a release that knows it");
+                        .isEqualTo("the cluster is at version " + NEWEST + ", and the program of node "
+                                + cluster.node(1) + " knows 1: run a release that knows it");
             }
         }
     }

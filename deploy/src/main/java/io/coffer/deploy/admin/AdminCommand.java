@@ -50,6 +50,7 @@ import tools.jackson.databind.node.ObjectNode;
             NodeCommand.Metaservers.class,
             NodeCommand.Disks.class,
             OrphanCommand.class,
+            ProtectionCommand.class,
             TokenCommand.class,
             ListingCommands.Volumes.class,
             RepairCommand.class,

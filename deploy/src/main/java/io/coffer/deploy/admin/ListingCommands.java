@@ -33,7 +33,9 @@ final class ListingCommands {
     @Command(name = "bucket", description = "Buckets of all accounts.", mixinStandardHelpOptions = true)
     static final class Buckets extends Listing {
         Buckets() {
-            super("buckets", List.of("name", "ownerId", "region", "state", "versioning", "created", "owner"));
+            super(
+                    "buckets",
+                    List.of("name", "ownerId", "region", "state", "versioning", "created", "owner", "protection"));
         }
 
         @Command(name = "delete", description = "Delete a bucket, whosever it is.", mixinStandardHelpOptions = true)

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** What {@code coffer admin usage} makes of the buckets' figures: in an order, by account, with a total. */
 final class Usage {
     static final List<String> BUCKET_COLUMNS =
-            List.of("bucket", "owner", "objects", "versions", "deleteMarkers", "uploads", "bytes");
+            List.of("bucket", "owner", "objects", "versions", "deleteMarkers", "uploads", "bytes", "protection");
     static final List<String> ACCOUNT_COLUMNS =
             List.of("owner", "ownerId", "buckets", "objects", "versions", "deleteMarkers", "uploads", "bytes");
 

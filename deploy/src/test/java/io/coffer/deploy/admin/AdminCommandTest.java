@@ -125,6 +125,28 @@ final class AdminCommandTest {
     }
 
     @Test
+    void aProtectionPolicyIsDefinedMadeTheDefaultAndDeleted() {
+        answers.put("POST /v1/protection/policies", "{\"name\":\"archive\"}");
+        answers.put("GET /v1/protection/default", "{\"policy\":\"archive\",\"accounts\":[]}");
+        assertThat(run("protection create archive --large ec-8+3 --small replica-4 --small-below 128KiB --across rack"
+                        .split(" ")))
+                .isZero();
+        assertThat(run("protection", "default", "archive", "--account", "ann")).isZero();
+        assertThat(run("protection", "default", "--unset", "--account", "ann")).isZero();
+        assertThat(run("protection", "default", "archive", "--unset")).isEqualTo(1);
+        assertThat(run("protection", "delete", "ec-4+2")).isZero();
+
+        assertThat(requests).hasSize(6);
+        assertThat(requests.getFirst())
+                .isEqualTo("POST /v1/protection/policies {\"across\":\"rack\",\"large\":\"ec-8+3\","
+                        + "\"name\":\"archive\",\"small\":\"replica-4\",\"smallBelow\":\"128KiB\"}");
+        assertThat(requests.get(1))
+                .contains("PUT /v1/protection/default", "\"policy\":\"archive\"", "\"account\":\"ann\"");
+        assertThat(requests.get(3)).isEqualTo("DELETE /v1/protection/default?account=ann");
+        assertThat(requests.getLast()).isEqualTo("DELETE /v1/protection/policies/ec-4%2B2");
+    }
+
+    @Test
     void aKeyIsMadeForAnAccount() {
         answers.put("POST /v1/keys", "{\"accessKey\":\"A\",\"secretKey\":\"S\"}");
 

@@ -113,9 +113,10 @@ final class AdminJson {
             String region,
             String state,
             String versioning,
+            String protection,
             int partitions,
             String created) {
-        static ListedBucket of(Bucket bucket, Map<AccountId, String> names) {
+        static ListedBucket of(Bucket bucket, Map<AccountId, String> names, String protection) {
             return new ListedBucket(
                     bucket.name(),
                     bucket.owner().value(),
@@ -123,6 +124,7 @@ final class AdminJson {
                     bucket.region(),
                     bucket.state().name(),
                     bucket.versioning().name(),
+                    protection,
                     bucket.partitions().size(),
                     time(bucket.createdMillis()));
         }
@@ -133,16 +135,19 @@ final class AdminJson {
             String bucket,
             String ownerId,
             String owner,
+            String protection,
             long objects,
             long versions,
             long deleteMarkers,
             long uploads,
             long bytes) {
-        static BucketUsage of(Bucket bucket, Map<AccountId, String> names, List<UsageReply> partitions) {
+        static BucketUsage of(
+                Bucket bucket, Map<AccountId, String> names, String protection, List<UsageReply> partitions) {
             return new BucketUsage(
                     bucket.name(),
                     bucket.owner().value(),
                     names.getOrDefault(bucket.owner(), ""),
+                    protection,
                     partitions.stream().mapToLong(UsageReply::objects).sum(),
                     partitions.stream().mapToLong(UsageReply::versions).sum(),
                     partitions.stream().mapToLong(UsageReply::deleteMarkers).sum(),

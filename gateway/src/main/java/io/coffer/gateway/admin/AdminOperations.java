@@ -14,6 +14,7 @@ import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.gateway.client.MetadataService;
+import io.coffer.gateway.client.Protections;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.object.BucketLifecycle;
@@ -39,10 +40,12 @@ final class AdminOperations {
     private final MetadataService metadata;
     private final AccountKeys accounts;
     private final BucketLifecycle buckets;
+    private final Protections protections;
 
     AdminOperations(AdminService.Parts parts) {
         this.metadata = parts.metadata();
         this.accounts = parts.accounts();
+        this.protections = parts.protections();
         this.buckets = new BucketLifecycle(parts.metadata());
     }
 
@@ -193,12 +196,12 @@ final class AdminOperations {
         Map<AccountId, String> names = accountNames();
         return new AdminJson.Page<>(
                 page.buckets().stream()
-                        .map(bucket -> AdminJson.ListedBucket.of(bucket, names))
+                        .map(bucket -> AdminJson.ListedBucket.of(bucket, names, protections.nameOf(bucket)))
                         .toList(),
                 next(page));
     }
 
-    private Map<AccountId, String> accountNames() throws RefusedException, RequestException {
+    Map<AccountId, String> accountNames() throws RefusedException, RequestException {
         return accounts.accounts().stream().collect(Collectors.toMap(Account::id, Account::name));
     }
 
@@ -245,7 +248,7 @@ final class AdminOperations {
         List<AdminJson.BucketUsage> items = new ArrayList<>();
         for (Bucket bucket : page.buckets()) {
             if (bucket.state() == Bucket.State.ACTIVE) {
-                items.add(AdminJson.BucketUsage.of(bucket, names, usage(bucket)));
+                items.add(AdminJson.BucketUsage.of(bucket, names, protections.nameOf(bucket), usage(bucket)));
             }
         }
         return new AdminJson.Page<>(items, next(page));

@@ -9,6 +9,7 @@ import io.coffer.common.trace.Work;
 import io.coffer.gateway.auth.AccountBlocks;
 import io.coffer.gateway.auth.Authenticator;
 import io.coffer.gateway.client.MetadataService;
+import io.coffer.gateway.client.Protections;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Exchange;
 import io.coffer.gateway.http.ExchangeHandler;
@@ -82,6 +83,7 @@ public final class AdminService implements ExchangeHandler {
             Function<NodeId, Optional<List<DiskStatus>>> disks,
             AccountKeys accounts,
             NewBuckets newBuckets,
+            Protections protections,
             KeyStore keys,
             KeyRewraps rewraps,
             Verifier verifier,
@@ -117,6 +119,7 @@ public final class AdminService implements ExchangeHandler {
         AccountBlockOperations blocks =
                 new AccountBlockOperations(operations, new AccountBlocks(parts.metadata(), parts.clock()));
         AccountOwnershipOperations ownerships = new AccountOwnershipOperations(operations, parts.newBuckets());
+        ProtectionOperations protection = new ProtectionOperations(parts, operations);
         OrphanOperations orphans = new OrphanOperations(parts.metadata());
         DiskOperations disks = new DiskOperations(parts.metadata(), parts.disks());
         ClusterOperations cluster = new ClusterOperations(parts, disks, orphans, backups);
@@ -175,6 +178,13 @@ public final class AdminService implements ExchangeHandler {
                 route("POST", "kms/keys/*/rewrap", masterKeys::rewrapData),
                 route("GET", "kms/rewraps", masterKeys::rewraps),
                 route("POST", "kms/rewrap", masterKeys::rewrap),
+                route("GET", "protection/policies", protection::list),
+                route("POST", "protection/policies", protection::create),
+                route("GET", "protection/policies/*", protection::show),
+                route("DELETE", "protection/policies/*", protection::delete),
+                route("GET", "protection/default", protection::defaults),
+                route("PUT", "protection/default", protection::setDefault),
+                route("DELETE", "protection/default", protection::unsetDefault),
                 route("GET", "upgrade", upgrades::status),
                 route("GET", "upgrade/check", upgrades::check),
                 route("POST", "upgrade/finish", upgrades::finish),

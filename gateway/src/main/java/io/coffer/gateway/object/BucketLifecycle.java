@@ -28,12 +28,14 @@ public final class BucketLifecycle {
     /**
      * Takes the name, opens the partitions, makes the bucket visible. BucketAlreadyExists, BucketAlreadyOwnedByYou.
      *
+     * @param policy the name of its protection policy; empty for the default
      * @param settings those it begins with
      */
-    public Bucket create(String name, AccountId owner, String region, BucketSettings settings) throws RequestException {
+    public Bucket create(String name, AccountId owner, String region, String policy, BucketSettings settings)
+            throws RequestException {
         try {
             Bucket bucket = metadata.tell(new BucketCommand.CreateBucket(
-                            name, MetadataService.fold(name), owner, region, "", settings))
+                            name, MetadataService.fold(name), owner, region, policy, settings))
                     .bucket();
             PartitionSettings told = bucket.settings().partition();
             for (Partition partition : bucket.partitions()) {

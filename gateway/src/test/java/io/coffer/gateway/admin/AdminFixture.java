@@ -16,6 +16,7 @@ import io.coffer.gateway.auth.Secret;
 import io.coffer.gateway.auth.SecretSealer;
 import io.coffer.gateway.client.ClusterMapCache;
 import io.coffer.gateway.client.MetadataService;
+import io.coffer.gateway.client.Protections;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.kms.KeyStore;
@@ -72,6 +73,7 @@ abstract class AdminFixture {
             node -> Optional.of(diskStatuses),
             accounts,
             new NewBuckets(metadata, NewBuckets.Defaults.AMAZON),
+            new Protections(metadata, new ClusterMapCache(metadata, clock), "replica-3", Duration.ZERO),
             masterKeys,
             new KeyRewraps(new KeyRewraps.Parts(
                     metadata, new ClusterMapCache(metadata, clock), masterKeys, clock, new SecureRandom(), 1)),

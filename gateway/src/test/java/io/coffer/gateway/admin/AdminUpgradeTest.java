@@ -24,7 +24,7 @@ final class AdminUpgradeTest extends AdminFixture {
         return new Node(id(number), role, "n" + number, "s/r/" + number, "x:1", "x:2", state, false);
     }
 
-    /** Three metaservers, which know both versions, and another node. */
+    /** Three metaservers, which know every version, and another node. */
     private void cluster(Node fourth, KnownVersions known) {
         List<Node> nodes = new ArrayList<>(List.of(fourth));
         for (int i = 1; i <= 3; i++) {
@@ -63,7 +63,7 @@ final class AdminUpgradeTest extends AdminFixture {
 
         cluster(node(4, Node.Role.DATASERVER, Node.State.UP), KnownVersions.OWN);
         status = ok("POST", "/v1/upgrade/finish", "");
-        assertThat(status.get("version").asInt()).isEqualTo(2);
+        assertThat(status.get("version").asInt()).isEqualTo(KnownVersions.OWN.newest());
         assertThat(status.get("finished").asBoolean()).isTrue();
         assertThat(ok("POST", "/v1/upgrade/finish", "")).as("again").isEqualTo(status);
     }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.cluster.FailureDomain;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ExtentId;
@@ -23,6 +26,7 @@ import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.bucket.ProtectionCommand;
 import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.bucket.Versioning;
@@ -41,6 +45,7 @@ import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.UploadCommand;
+import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.proto.metadata.CommandMessages;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -341,6 +346,25 @@ class RaftLogEntryFormatTest {
         assertThat(HEX.formatHex(CommandBatchCodec.encode(appends()).array())).isEqualTo(GOLDEN_APPENDS);
         assertThat(CommandBatchCodec.decode(ByteBuffer.wrap(HEX.parseHex(GOLDEN_APPENDS))))
                 .isEqualTo(appends());
+    }
+
+    @Test
+    void protectionPoliciesHaveTheirBytes() {
+        ProtectionPolicy archive = new ProtectionPolicy(
+                "a",
+                ProtectionScheme.parse("ec-8+3"),
+                ProtectionScheme.parse("replica-4"),
+                128 << 10,
+                FailureDomain.RACK);
+        Map.of(
+                        new ProtectionCommand.CreatePolicy(archive),
+                                "d20a190a170a01611204100818031a020804208080082a047261636b",
+                        new ProtectionCommand.DeletePolicy("a"), "da0a030a0161",
+                        new ProtectionCommand.SetDefaultPolicy(null, "a"), "e20a03120161",
+                        new ProtectionCommand.SetDefaultPolicy(OWNER, ""), "e20a070894b4e4f4cb03")
+                .forEach((command, golden) -> assertThat(
+                                HEX.formatHex(MetadataCodec.encode(command).toByteArray()))
+                        .isEqualTo(golden));
     }
 
     @Test

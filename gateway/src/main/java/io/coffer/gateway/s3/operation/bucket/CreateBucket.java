@@ -8,6 +8,7 @@ import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.ObjectOwnership;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.gateway.access.acl.AclMode;
+import io.coffer.gateway.client.Protections;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.BucketNames;
@@ -32,13 +33,12 @@ import io.coffer.gateway.xml.OwnershipControls;
 import io.coffer.gateway.xml.Tagging;
 import java.io.IOException;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Creates a bucket in the region that the client names, {@code us-east-1} too, or in the configured one. In S3's oldest region and in the
  * configured one, owners can create a bucket again without naming another region, which sets its access control list back; elsewhere they are
- * told that it is theirs already.
+ * told that it is theirs already. A bucket gets the protection policy that {@link BucketLocation} finds in the request, or else a default.
  *
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/API_CreateBucket.html">S3: CreateBucket, BucketAlreadyOwnedByYou</a>
  */
@@ -48,9 +48,6 @@ public final class CreateBucket implements Operation {
             Route.of("PUT", Route.Kind.BUCKET),
             Set.of("s3:CreateBucket"),
             BodyPolicy.document(Limits.MAX_LIST_BYTES));
-
-    private static final Pattern REGION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9-]{0,62}");
-    private static final String OLDEST_REGION = "us-east-1";
 
     private static final String LOCK = "x-amz-bucket-object-lock-enabled";
     private static final BucketSettings LOCKED =
@@ -63,15 +60,22 @@ public final class CreateBucket implements Operation {
     private final BucketChanges changes;
     private final AccessLists lists;
     private final NewBuckets unsaid;
+    private final Protections protections;
 
     /** @param unsaid what holds where a request doesn't say it */
     public CreateBucket(
-            Buckets existing, BucketLifecycle buckets, BucketChanges changes, AccessLists lists, NewBuckets unsaid) {
+            Buckets existing,
+            BucketLifecycle buckets,
+            BucketChanges changes,
+            AccessLists lists,
+            NewBuckets unsaid,
+            Protections protections) {
         this.existing = existing;
         this.buckets = buckets;
         this.changes = changes;
         this.lists = lists;
         this.unsaid = unsaid;
+        this.protections = protections;
     }
 
     @Override
@@ -89,13 +93,18 @@ public final class CreateBucket implements Operation {
         UnofferedHeaders.refuse(request.headers());
         CreateBucketConfiguration asked = CreateBucketConfiguration.parse(Documents.read(request));
         String constraint = asked.locationConstraint() == null ? "" : asked.locationConstraint();
-        String region = region(constraint);
+        BucketLocation location = BucketLocation.of(request.headers(), constraint, unsaid.defaults(), protections);
         BucketSettings settings = locked(request.headers()) ? LOCKED : BucketSettings.UNSET;
         ObjectOwnership ownership = ownership(request, owner);
         AccessControlPolicy list = lists.ofNewBucket(request, owner, ownership);
+        Bucket bucket;
         try {
-            Bucket bucket = buckets.create(
-                    name, owner.accountId(), region, settings.with(new BucketSetting.OwnershipControls(ownership)));
+            bucket = buckets.create(
+                    name,
+                    owner.accountId(),
+                    location.region(),
+                    location.policy(),
+                    settings.with(new BucketSetting.OwnershipControls(ownership)));
             if (list != null) {
                 // Until then only the owner has anything, and so it stays if this fails.
                 changes.put(bucket, DocumentKind.ACL, list.toXml());
@@ -105,22 +114,38 @@ public final class CreateBucket implements Operation {
             }
         } catch (RequestException e) {
             boolean owned = e.error() == RequestError.BUCKET_ALREADY_OWNED_BY_YOU;
-            boolean plain = (constraint.isEmpty() || constraint.equals(OLDEST_REGION))
+            boolean plain = (constraint.isEmpty() || constraint.equals(BucketLocation.OLDEST_REGION))
                     && asked.tags().tags().isEmpty();
-            if (!owned || !plain || !recreate(request, owner, list)) {
+            if (!owned || !plain) {
                 throw owned || e.error() == RequestError.BUCKET_ALREADY_EXISTS ? e.with("BucketName", name) : e;
             }
+            bucket = existing.of(request);
+            if (!recreate(bucket, request, owner, list, location.policy())) {
+                throw e.with("BucketName", name);
+            }
         }
-        return S3Response.empty(200, Headers.of("Location", "/" + name, "x-amz-bucket-arn", "arn:aws:s3:::" + name));
+        if (!bucket.policy().isEmpty()) {
+            protections.awaitVolumes(bucket.policy());
+        }
+        return S3Response.empty(
+                200,
+                Headers.of(
+                        "Location",
+                        "/" + name,
+                        "x-amz-bucket-arn",
+                        "arn:aws:s3:::" + name,
+                        BucketLocation.HEADER,
+                        protections.nameOf(bucket)));
     }
 
     /** Whether the bucket that is there is as the request would have it; then only its access control list changes. */
-    private boolean recreate(Request request, Identity.Signed owner, @Nullable AccessControlPolicy list)
+    private boolean recreate(
+            Bucket bucket, Request request, Identity.Signed owner, @Nullable AccessControlPolicy list, String policy)
             throws RequestException {
-        Bucket bucket = existing.of(request);
         BucketSettings settings = bucket.settings();
-        boolean same = (bucket.region().equals(OLDEST_REGION)
+        boolean same = (bucket.region().equals(BucketLocation.OLDEST_REGION)
                         || bucket.region().equals(unsaid.defaults().region()))
+                && (policy.isEmpty() || policy.equals(protections.nameOf(bucket)))
                 && (!locked(request.headers()) || settings.partition().lock().enabled())
                 && (!request.headers().contains(OWNERSHIP) || ownership(request, owner) == settings.ownership())
                 && (list == null || settings.ownership() != ObjectOwnership.BUCKET_OWNER_ENFORCED);
@@ -141,16 +166,6 @@ public final class CreateBucket implements Operation {
             throw new RequestException(RequestError.INVALID_ARGUMENT).withArgument(LOCK, asked);
         }
         return true;
-    }
-
-    private String region(String constraint) throws RequestException {
-        if (constraint.isEmpty()) {
-            return unsaid.defaults().region();
-        }
-        if (!REGION.matcher(constraint).matches() || !unsaid.defaults().isRegion(constraint)) {
-            throw new RequestException(RequestError.INVALID_LOCATION_CONSTRAINT).with("LocationConstraint", constraint);
-        }
-        return constraint;
     }
 
     private ObjectOwnership ownership(Request request, Identity.Signed owner) throws RequestException {

@@ -1,6 +1,7 @@
 package io.coffer.gateway.s3.operation.bucket;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.client.Protections;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.Request;
@@ -12,15 +13,17 @@ import io.coffer.gateway.s3.operation.Route;
 import io.coffer.gateway.s3.operation.S3Response;
 import java.util.Set;
 
-/** Tells whether a bucket is there and where. */
+/** Tells whether a bucket is there, where, and how it is protected. */
 public final class HeadBucket implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "HeadBucket", Route.of("HEAD", Route.Kind.BUCKET), Set.of("s3:ListBucket"), BodyPolicy.NONE);
 
     private final Buckets buckets;
+    private final Protections protections;
 
-    public HeadBucket(Buckets buckets) {
+    public HeadBucket(Buckets buckets, Protections protections) {
         this.buckets = buckets;
+        this.protections = protections;
     }
 
     @Override
@@ -38,6 +41,8 @@ public final class HeadBucket implements Operation {
                         "arn:aws:s3:::" + bucket.name(),
                         "x-amz-bucket-region",
                         bucket.region(),
+                        BucketLocation.HEADER,
+                        protections.nameOf(bucket),
                         "x-amz-access-point-alias",
                         "false",
                         "Content-Type",

@@ -1,0 +1,40 @@
+package io.coffer.deploy.admin;
+
+import java.util.Map;
+import java.util.TreeMap;
+import picocli.CommandLine.Option;
+
+/** The options that define a protection policy. The server checks them, and fills in those that are left out. */
+final class PolicyOptions {
+    @Option(
+            names = "--large",
+            paramLabel = "SCHEME",
+            description =
+                    "The scheme of large objects: replica-N or ec-K+M. Default: the one that the store is configured with")
+    private String large = "";
+
+    @Option(
+            names = "--small",
+            paramLabel = "SCHEME",
+            description =
+                    "The scheme of small objects. Default: copies that bear as many losses as --large, at most five")
+    private String small = "";
+
+    @Option(
+            names = "--small-below",
+            paramLabel = "SIZE",
+            description = "Objects are small below this size, such as 128KiB. Default for ec-K+M: K times 64KiB")
+    private String smallBelow = "";
+
+    @Option(
+            names = "--across",
+            paramLabel = "DOMAIN",
+            description =
+                    "What may fail as a whole: site, rack, host, node or disk. Default: the widest that there are enough of")
+    private String across = "";
+
+    /** The options as the fields of an admin request; the caller may add more. */
+    Map<String, String> fields() {
+        return new TreeMap<>(Map.of("large", large, "small", small, "smallBelow", smallBelow, "across", across));
+    }
+}

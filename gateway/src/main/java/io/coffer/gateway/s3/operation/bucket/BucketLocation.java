@@ -1,0 +1,104 @@
+package io.coffer.gateway.s3.operation.bucket;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.PolicyNames;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.gateway.client.Protections;
+import io.coffer.gateway.error.RequestError;
+import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.http.Headers;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * The region and the protection policy that a CreateBucket request asks for. Its LocationConstraint is a region, {@code region:policy} or
+ * {@code :policy} as in Ceph, or a policy's name alone. The header {@code x-coffer-protection} takes precedence over the constraint's policy.
+ *
+ * @param policy empty if the request names none
+ */
+record BucketLocation(String region, String policy) {
+    static final String HEADER = "x-coffer-protection";
+    static final String OLDEST_REGION = "us-east-1";
+
+    private static final Pattern REGION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9-]{0,62}");
+
+    /** @param constraint empty if the request has none */
+    static BucketLocation of(Headers headers, String constraint, NewBuckets.Defaults defaults, Protections protections)
+            throws RequestException {
+        BucketLocation located = ofConstraint(constraint, defaults, protections);
+        List<String> named = headers.all(HEADER);
+        if (named.isEmpty()) {
+            return located;
+        }
+        String typed = String.join(",", named);
+        return new BucketLocation(
+                located.region(),
+                choose(typed, protections, why -> RequestException.invalidArgument(why, HEADER, typed)));
+    }
+
+    private static BucketLocation ofConstraint(String constraint, NewBuckets.Defaults defaults, Protections protections)
+            throws RequestException {
+        int colon = constraint.indexOf(':');
+        boolean isPolicy = colon < 0 && isPolicy(constraint, defaults, protections);
+        String region = isPolicy
+                ? ""
+                : colon < 0 ? constraint : constraint.substring(0, colon).strip();
+        if (region.isEmpty()) {
+            region = defaults.region();
+        } else if (!REGION.matcher(region).matches() || !defaults.isRegion(region)) {
+            throw new RequestException(RequestError.INVALID_LOCATION_CONSTRAINT).with("LocationConstraint", constraint);
+        }
+        if (colon < 0 && !isPolicy) {
+            return new BucketLocation(region, "");
+        }
+        return new BucketLocation(
+                region,
+                choose(
+                        constraint.substring(colon + 1),
+                        protections,
+                        why -> new RequestException(RequestError.INVALID_LOCATION_CONSTRAINT, why)
+                                .with("LocationConstraint", constraint)));
+    }
+
+    /** Whether a word without a colon means a policy. A region that the configuration names stays a region. */
+    private static boolean isPolicy(String word, NewBuckets.Defaults defaults, Protections protections)
+            throws RequestException {
+        if (word.isEmpty()
+                || word.equals(OLDEST_REGION)
+                || word.equals(defaults.region())
+                || defaults.regions().contains(word)) {
+            return false;
+        }
+        return PolicyNames.isLikeScheme(word)
+                || protections.currentMap().policy(PolicyNames.normalize(word)).isPresent();
+    }
+
+    /** @param unknown makes the error for a text that names no policy */
+    private static String choose(String typed, Protections protections, Function<String, RequestException> unknown)
+            throws RequestException {
+        String name;
+        try {
+            name = PolicyNames.normalize(typed);
+        } catch (IllegalArgumentException e) {
+            throw unknown.apply(e.getMessage() + ".");
+        }
+        if (!protections.areOffered()) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST,
+                    "Protection policies need version " + KnownVersions.ERASURE_CODES
+                            + " of the cluster: an operator has to finish the upgrade.");
+        }
+        ClusterMap map = protections.currentMap();
+        ProtectionPolicy policy =
+                map.policy(name).orElseThrow(() -> unknown.apply("There is no protection policy '" + name + "'."));
+        Optional<String> obstacle = protections.obstacle(map, policy);
+        if (obstacle.isPresent()) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST, "The cluster is too small: " + obstacle.get() + ".");
+        }
+        return name;
+    }
+}
