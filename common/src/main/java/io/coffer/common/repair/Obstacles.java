@@ -12,6 +12,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds what holds repair up, and says it in sentences that name the next step. */
@@ -28,10 +29,7 @@ final class Obstacles {
             found.add("too few members are left to rebuild " + volumesInWords(unreadable)
                     + ": bring nodes or disks back; 'admin verify' lists the affected objects");
         }
-        long homeless = homeless(map, unsettled);
-        if (homeless > 0) {
-            found.add("no disk to rebuild " + volumesInWords(homeless) + " on: add a node or a disk");
-        }
+        withoutDisk(map, unsettled).ifPresent(found::add);
         String away = names(unsettled.stream()
                 .filter(member -> member.state() == State.AWAY)
                 .map(member -> label(map, member.member().node())));
@@ -70,17 +68,26 @@ final class Obstacles {
     }
 
     /**
-     * The number of volumes that could be rebuilt if they had a disk. A gone member gets one within seconds if there is one, except that
-     * disks take only so many new members at a time. So while others are being rebuilt, a volume only counts if no disk could ever take it.
+     * Names volumes that could be rebuilt if they had a disk. A gone member gets one within seconds if there is one, except that disks take only
+     * so many new members at a time. So while others are being rebuilt, a volume only counts if no disk could ever take it.
      */
-    private static long homeless(ClusterMap map, List<UnsettledMember> unsettled) {
-        boolean rebuilding = unsettled.stream().anyMatch(member -> member.state() == State.REBUILDING);
+    private static Optional<String> withoutDisk(ClusterMap map, List<UnsettledMember> unsettled) {
         List<Disk> usable = map.disks().values().stream()
                 .filter(disk -> isUsable(map, disk))
                 .toList();
-        return volumes(unsettled.stream()
+        List<UnsettledMember> gone = unsettled.stream()
                 .filter(member -> member.state() == State.GONE && member.spare() >= 0)
-                .filter(member -> !rebuilding || usable.stream().allMatch(disk -> holds(map, member.volume(), disk))));
+                .toList();
+        long homeless = volumes(gone.stream()
+                .filter(member -> usable.stream().allMatch(disk -> holds(map, member.volume(), disk))));
+        if (homeless > 0) {
+            return Optional.of("no disk to rebuild " + volumesInWords(homeless) + " on: add a node or a disk");
+        }
+        if (gone.isEmpty() || unsettled.stream().anyMatch(member -> member.state() == State.REBUILDING)) {
+            return Optional.empty();
+        }
+        return Optional.of("no disk has been chosen yet for " + volumesInWords(volumes(gone.stream()))
+                + ": if this lasts, no disk with room is in a failure domain that may take them, so add a node");
     }
 
     private static boolean isUsable(ClusterMap map, Disk disk) {

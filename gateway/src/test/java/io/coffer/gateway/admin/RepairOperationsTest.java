@@ -1,0 +1,59 @@
+package io.coffer.gateway.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.gateway.client.MetadataService;
+import io.coffer.metaserver.machine.TestGroup;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+class RepairOperationsTest extends AdminFixture {
+    @Test
+    void redundancyIsNotWholeWhileAStandInWaits() {
+        for (int version = 2; version <= KnownVersions.ERASURE_CODES; version++) {
+            group.tell(new ClusterCommand.RaiseClusterVersion(version));
+            group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
+        }
+        assertThat(ok("GET", "/v1/repair", "").get("redundancy").asString()).isEqualTo("WHOLE");
+
+        Bucket bucket = group.given().bucket("photos", ROOT);
+        ExtentSlice standIn = new ExtentSlice(
+                        ExtentId.create(now, random), new VolumeId(1), GroupId.ONLY_BUCKETS, 5, 0, 5)
+                .asStandInFor(VolumeKind.of(new ProtectionScheme.ErasureCoded(4, 2)));
+        group.tell(
+                GroupId.ONLY_BUCKETS,
+                new ObjectCommand.PutObject(
+                        MetadataService.ref(bucket, bucket.partitions().getFirst()),
+                        "k",
+                        ROOT,
+                        TestGroup.ETAG,
+                        5,
+                        null,
+                        ObjectAttributes.EMPTY,
+                        new Payload.Extents(List.of(standIn)),
+                        WriteCondition.NONE,
+                        bucket.versioning()));
+
+        JsonNode repair = ok("GET", "/v1/repair", "");
+        assertThat(repair.get("redundancy").asString()).isEqualTo("DEGRADED");
+        assertThat(repair.get("repair").asString()).isEqualTo("HELD_UP");
+        assertThat(repair.get("standIns").asInt()).isOne();
+        assertThat(repair.get("standInBytes").asInt()).isEqualTo(5);
+        assertThat(repair.get("expectedEnd").asString()).isEqualTo("unknown");
+    }
+}
