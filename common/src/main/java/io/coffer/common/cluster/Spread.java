@@ -37,7 +37,7 @@ public final class Spread {
     }
 
     /** How many volumes of a cluster break the rule of their kind, because nodes were relocated or the cluster has grown. */
-    public static int misplacedVolumes(ClusterMap map) {
+    public static int crowdedVolumes(ClusterMap map) {
         FailureDomains domains = new FailureDomains(map);
         Map<VolumeKind, Spread> spreads = new HashMap<>();
         return (int) map.volumes().values().stream()

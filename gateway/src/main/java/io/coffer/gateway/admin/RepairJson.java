@@ -5,6 +5,7 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Exposure;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.RepairStatus;
+import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.UnsettledMember;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.repair.RepairOutlook;
@@ -21,6 +22,7 @@ import java.util.List;
  * @param degraded volumes that lack copies and take writes all the same
  * @param atRisk volumes that take no writes, and can be read
  * @param unavailable volumes that can't be read, or not all of them
+ * @param crowded volumes with more members in one failure domain than their rule allows
  * @param exposure the volumes by how many members they can still lose, the most exposed first
  * @param membersBehind members that lack something
  * @param membersGone members whose node or disk isn't expected back
@@ -35,6 +37,7 @@ record RepairJson(
         int degraded,
         int atRisk,
         int unavailable,
+        int crowded,
         int membersBehind,
         int membersGone,
         long leftBytes,
@@ -109,6 +112,7 @@ record RepairJson(
                 status.degraded(),
                 status.atRisk(),
                 status.unavailable(),
+                Spread.crowdedVolumes(map),
                 status.membersBehind(),
                 status.membersGone(),
                 outlook.leftBytes(),

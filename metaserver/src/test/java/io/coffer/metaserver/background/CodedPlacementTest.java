@@ -201,7 +201,7 @@ final class CodedPlacementTest {
     void aVolumeThatBreaksItsRuleIsCountedAndMovesOneMemberAtATimeToADiskWithRoom() {
         Topology topology = Topology.racks(3, 3, 4);
         topology.volume("ec-4+2/host", 10, 11, 12, 13, 20, 21);
-        assertThat(Spread.misplacedVolumes(topology.map())).isOne();
+        assertThat(Spread.crowdedVolumes(topology.map())).isOne();
         Replacements.Move move = moves(topology).getFirst();
         assertThat(move.indexes()).hasSize(1);
         topology.apply(move);
@@ -211,6 +211,6 @@ final class CodedPlacementTest {
         assertThat(moves(topology)).as("no disk has room").isEmpty();
         topology.disks.replaceAll((_, disk) -> disk.withReport(disk.state(), 1000, 900));
         topology.settle();
-        assertThat(Spread.misplacedVolumes(topology.map())).isZero();
+        assertThat(Spread.crowdedVolumes(topology.map())).isZero();
     }
 }

@@ -62,7 +62,7 @@ final class PlacementSeededTest {
             topology.settle(kind, code);
             assertKept(topology, kind, level, parity);
             assertKept(topology, code, widest(topology, parity, width), parity);
-            assertThat(Spread.misplacedVolumes(topology.map())).isZero();
+            assertThat(Spread.crowdedVolumes(topology.map())).isZero();
         }
     }
 
