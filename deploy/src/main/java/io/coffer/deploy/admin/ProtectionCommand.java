@@ -7,6 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code coffer admin protection}. */
 @Command(
@@ -92,5 +93,33 @@ final class ProtectionCommand extends Noun {
             mixinStandardHelpOptions = true)
     int delete(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
         return tell("DELETE", PROTECTION, POLICIES, name);
+    }
+
+    @Command(
+            name = "plan",
+            description = "Tell what a policy would give in this cluster: space, losses borne, durability.",
+            mixinStandardHelpOptions = true)
+    int plan(
+            @Parameters(
+                            paramLabel = "NAME",
+                            arity = "0..1",
+                            description = "A policy or a scheme, in place of the options.")
+                    @Nullable
+                    String name,
+            @Mixin PolicyOptions options)
+            throws AdminFailure {
+        if (name != null && !options.fields().values().stream().allMatch(String::isEmpty)) {
+            throw new AdminFailure("give either a policy's name or the options that define one, not both");
+        }
+        try (AdminClient client = admin.client()) {
+            JsonNode plan = name == null
+                    ? client.post(options.fields(), PROTECTION, "plan")
+                    : client.get(PROTECTION, POLICIES, name, "plan");
+            admin.print(admin.printsJson() ? plan.toString() : PlanText.of(plan));
+            if (!plan.path("satisfied").asBoolean(false)) {
+                throw new AdminFailure(PlanText.lacks(plan));
+            }
+        }
+        return 0;
     }
 }

@@ -120,6 +120,7 @@ public final class AdminService implements ExchangeHandler {
                 new AccountBlockOperations(operations, new AccountBlocks(parts.metadata(), parts.clock()));
         AccountOwnershipOperations ownerships = new AccountOwnershipOperations(operations, parts.newBuckets());
         ProtectionOperations protection = new ProtectionOperations(parts, operations);
+        PlanOperations plans = new PlanOperations(parts.protections());
         OrphanOperations orphans = new OrphanOperations(parts.metadata());
         DiskOperations disks = new DiskOperations(parts.metadata(), parts.disks());
         ClusterOperations cluster = new ClusterOperations(parts, disks, orphans, backups);
@@ -182,6 +183,8 @@ public final class AdminService implements ExchangeHandler {
                 route("POST", "protection/policies", protection::create),
                 route("GET", "protection/policies/*", protection::show),
                 route("DELETE", "protection/policies/*", protection::delete),
+                route("GET", "protection/policies/*/plan", plans::ofName),
+                route("POST", "protection/plan", plans::ofDefinition),
                 route("GET", "protection/default", protection::defaults),
                 route("PUT", "protection/default", protection::setDefault),
                 route("DELETE", "protection/default", protection::unsetDefault),

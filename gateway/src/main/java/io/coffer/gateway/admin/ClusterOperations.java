@@ -114,7 +114,9 @@ final class ClusterOperations {
         Node node = metaserver(request);
         NodeId removed = node.id();
         boolean comesBack = node.state() == Node.State.UP && !node.draining();
-        Collection<MetadataGroup> groups = map().groups().values();
+        ClusterMap map = map();
+        int size = GroupSize.wanted(map, List.of(parts.protections().configured()));
+        Collection<MetadataGroup> groups = map.groups().values();
         for (MetadataGroup group : groups) {
             if (group.members().equals(List.of(removed))) {
                 throw new AdminException(
@@ -124,11 +126,11 @@ final class ClusterOperations {
             }
             if (comesBack
                     && group.members().contains(removed)
-                    && group.members().size() <= GroupSize.FOR_ONE_LOSS) {
+                    && group.members().size() <= size) {
                 throw new AdminException(
                         409,
                         "InUse",
-                        "group %d has only %d members and would take it in again: add another metaserver first"
+                        "group %d has only %d members and would take it in again: add another metaserver first, or drain this one"
                                 .formatted(group.id().value(), group.members().size()));
             }
         }
@@ -183,7 +185,9 @@ final class ClusterOperations {
                                 map,
                                 RepairStatus.of(map),
                                 metadata.silent(map.groups().keySet()),
-                                parts.copied().getAsBoolean())
+                                parts.copied().getAsBoolean(),
+                                GroupSize.wanted(
+                                        map, List.of(parts.protections().configured())))
                         .name(),
                 (clock.millis() - startedMillis) / 1000,
                 map.nodes().size(),

@@ -129,7 +129,7 @@ final class ProtectionOperations {
         return named.isEmpty() ? null : accounts.account(named).id();
     }
 
-    private static ProtectionPolicy find(ClusterMap map, String typed) throws AdminException {
+    static ProtectionPolicy find(ClusterMap map, String typed) throws AdminException {
         String name = name(typed, PolicyNames::normalize);
         return map.policy(name).orElseThrow(() -> AdminException.noSuchPolicy(name));
     }

@@ -1,7 +1,6 @@
 package io.coffer.gateway.admin;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
@@ -24,8 +23,9 @@ enum Redundancy {
      *
      * @param copied whether every directory of a store of one process has a copy of the metadata
      * @param silent metadata groups that don't answer now
+     * @param groupSize the members that a metadata group should have where there are so many metaservers
      */
-    static Redundancy of(ClusterMap map, RepairStatus volumes, Set<GroupId> silent, boolean copied) {
+    static Redundancy of(ClusterMap map, RepairStatus volumes, Set<GroupId> silent, boolean copied, int groupSize) {
         if (!silent.isEmpty()) {
             return UNAVAILABLE;
         }
@@ -34,7 +34,7 @@ enum Redundancy {
                 .filter(node -> node.role() == Node.Role.METASERVER)
                 .count();
         for (MetadataGroup group : map.groups().values()) {
-            Redundancy one = ofGroup(map, group, metaservers);
+            Redundancy one = ofGroup(map, group, Math.min(groupSize, metaservers));
             worst = one.compareTo(worst) > 0 ? one : worst;
         }
         return worst == WHOLE && !copied ? DEGRADED : worst;
@@ -50,7 +50,7 @@ enum Redundancy {
         return status.isWhole() ? WHOLE : DEGRADED;
     }
 
-    private static Redundancy ofGroup(ClusterMap map, MetadataGroup group, long metaservers) {
+    private static Redundancy ofGroup(ClusterMap map, MetadataGroup group, long wanted) {
         int members = group.members().size();
         long up = group.members().stream()
                 .filter(id -> {
@@ -63,8 +63,6 @@ enum Redundancy {
         }
         // Who isn't taken in yet has no vote that would be missing, and most of those who vote have all that was
         // committed.
-        return up == members && group.behind().isEmpty() && members >= Math.min(GroupSize.FOR_ONE_LOSS, metaservers)
-                ? WHOLE
-                : DEGRADED;
+        return up == members && group.behind().isEmpty() && members >= wanted ? WHOLE : DEGRADED;
     }
 }

@@ -127,4 +127,16 @@ final class AdminProtectionTest extends AdminFixture {
         done(run("DELETE", POLICIES + "/replica-2", ""));
         assertThat(ok("GET", POLICIES, "").findValuesAsString("name")).containsExactly("cold", "replica-3");
     }
+
+    @Test
+    void aPlanIsGivenForANameOrADefinition() {
+        JsonNode plan = ok("POST", "/v1/protection/plan", json("{'large':'ec-4+2'}"));
+        assertThat(plan.get("usableBytes").asLong()).isEqualTo(4L << 40);
+        assertThat(plan.get("losses").get(1).get("writesAsCopies").asInt()).isEqualTo(2);
+        assertThat(ok("GET", POLICIES + "/EC-4%2B2/plan", "")).isEqualTo(plan);
+        JsonNode tooWide = ok("POST", "/v1/protection/plan", json("{'large':'ec-8+3'}"));
+        assertThat(tooWide.get("satisfied").asBoolean()).isFalse();
+        assertThat(tooWide.get("lacks").get(0).asString()).isEqualTo("ec-8+3 needs 11 disks; there are 6");
+        assertThat(run("GET", POLICIES + "/none/plan", "").text()).contains("NoSuch");
+    }
 }
