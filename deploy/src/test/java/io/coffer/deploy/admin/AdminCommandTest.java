@@ -248,9 +248,9 @@ final class AdminCommandTest {
         assertThat(run("bucket", "list")).isZero();
         assertThat(out.toString().lines())
                 .containsExactly(
-                        "NAME         OWNER ID  REGION  STATE   VERSIONING  CREATED  OWNER",
-                        "a            1         -       ACTIVE  -           -        -",
-                        "a-long-name  -         -       -       -           -        -");
+                        "NAME         OWNER ID  REGION  STATE   VERSIONING  CREATED  OWNER  PROTECTION",
+                        "a            1         -       ACTIVE  -           -        -      -",
+                        "a-long-name  -         -       -       -           -        -      -");
     }
 
     @Test
@@ -263,11 +263,11 @@ final class AdminCommandTest {
         assertThat(run("usage", "--sort", "size")).isZero();
         assertThat(out.toString().lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
-                        "BUCKET OWNER OBJECTS VERSIONS DELETE MARKERS UPLOADS BYTES",
-                        "b bob 1 - - - 2.00 GiB",
-                        "a ann 3 - - - 512 B",
-                        "c ann 2 - - - 512 B",
-                        "(all) - 6 0 0 0 2.00 GiB");
+                        "BUCKET OWNER OBJECTS VERSIONS DELETE MARKERS UPLOADS BYTES PROTECTION",
+                        "b bob 1 - - - 2.00 GiB -",
+                        "a ann 3 - - - 512 B -",
+                        "c ann 2 - - - 512 B -",
+                        "(all) - 6 0 0 0 2.00 GiB -");
         out.getBuffer().setLength(0);
         assertThat(run("usage", "--accounts")).isZero();
         assertThat(out.toString().lines().map(line -> line.replaceAll(" +", " ")))

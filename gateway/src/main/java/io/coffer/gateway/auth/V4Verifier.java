@@ -182,8 +182,7 @@ final class V4Verifier {
             String name = line.name();
             boolean obeyed = name.regionMatches(true, 0, "x-amz-", 0, "x-amz-".length())
                             && !name.equalsIgnoreCase(PayloadDeclaration.HEADER)
-                    || name.equalsIgnoreCase("content-md5")
-                    || name.equalsIgnoreCase("x-coffer-protection");
+                    || name.equalsIgnoreCase("content-md5");
             if (obeyed && !containsIgnoreCase(signed, name)) {
                 missing = append(missing, name.toLowerCase(java.util.Locale.ROOT));
             }
