@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.cluster.Volume;
@@ -227,22 +225,6 @@ class MetadataRowsFormatTest {
                         ClusterRows.REMOVED_NODES,
                         new RemovedNode(new NodeId(ID), 1_760_000_000_000L),
                         "0a1209776655443322110011ffeeddccbbaa9988108080b3c19c33"),
-                new Golden<>(
-                        "protection policy",
-                        ClusterRows.POLICIES,
-                        new ProtectionPolicy(
-                                "a",
-                                ProtectionScheme.parse("ec-8+3"),
-                                ProtectionScheme.parse("replica-4"),
-                                128 << 10,
-                                FailureDomain.RACK),
-                        "0a01611204100818031a020804208080082a047261636b"),
-                new Golden<>("default policy", ClusterRows.DEFAULT_POLICY, "a", "61"),
-                new Golden<>(
-                        "account with a default policy",
-                        AccountRows.ACCOUNTS,
-                        new StoredAccount(new Account(OWNER, "c", "n", "", false, false, 0), 0, "a"),
-                        "0a0b08959aef3a1201631a016ed20a0161"),
                 new Golden<>("member marks", ClusterRows.MEMBER_MARKS, 7L, "0000000000000007"),
                 new Golden<>(
                         "disk report",

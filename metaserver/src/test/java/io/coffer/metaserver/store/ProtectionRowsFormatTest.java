@@ -1,0 +1,43 @@
+package io.coffer.metaserver.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.cluster.FailureDomain;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.metaserver.state.account.AccountRows;
+import io.coffer.metaserver.state.account.StoredAccount;
+import io.coffer.metaserver.state.cluster.ClusterRows;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+
+/** The golden bytes of the rows that hold protection policies and their defaults. */
+final class ProtectionRowsFormatTest {
+    private static <V> void assertBytes(Table<V> table, V value, String golden) {
+        assertThat(HexFormat.of().formatHex(table.codec().encode(value))).isEqualTo(golden);
+        assertThat(table.codec().decode(HexFormat.of().parseHex(golden))).isEqualTo(value);
+    }
+
+    @Test
+    void aPolicyHasItsBytes() {
+        assertThat(HexFormat.of().formatHex(ClusterRows.policy("a"))).isEqualTo("7061");
+        assertBytes(
+                ClusterRows.POLICIES,
+                new ProtectionPolicy(
+                        "a",
+                        ProtectionScheme.parse("ec-8+3"),
+                        ProtectionScheme.parse("replica-4"),
+                        128 << 10,
+                        FailureDomain.RACK),
+                "0a01611204100818031a020804208080082a047261636b");
+    }
+
+    @Test
+    void defaultsHaveTheirBytes() {
+        assertBytes(ClusterRows.DEFAULT_POLICY, "a", "61");
+        Account account = new Account(new AccountId("000123456789"), "c", "n", "", false, false, 0);
+        assertBytes(AccountRows.ACCOUNTS, new StoredAccount(account, 0, "a"), "0a0b08959aef3a1201631a016ed20a0161");
+    }
+}
