@@ -32,7 +32,7 @@ admin:
 scrub-period: 14d
 
 repair:
-  # Bytes per second that this host may take to catch up with the others.
+  # Bytes per second that this host may read to catch up with the others while clients are busy and a further loss can be borne.
   bandwidth: 100 MiB
 
 # Where traces of requests go, by OTLP over HTTP; without it nothing is traced.

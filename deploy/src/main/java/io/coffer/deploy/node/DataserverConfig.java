@@ -45,7 +45,7 @@ public record DataserverConfig(
     /**
      * What it may take to bring its disks up to what the others have.
      *
-     * @param bandwidth bytes per second
+     * @param bandwidth bytes per second that are read while repair yields to clients
      */
     public record Repair(DataSize bandwidth) {
         public Repair() {

@@ -75,7 +75,7 @@ public final class CofferServer implements AutoCloseable {
     private static final String LOCATION = "site/rack/node";
     private static final long EXTENT_LIMIT = 64L << 20;
 
-    /** What is copied to a disk that was replaced or was away; disks of one host share their time with requests. */
+    /** What repair reads while it yields to clients; disks of one host share their time with requests. */
     private static final long REPAIR_BYTES_PER_SECOND = 64L << 20;
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
