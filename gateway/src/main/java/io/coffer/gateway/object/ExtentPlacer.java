@@ -12,7 +12,6 @@ import io.coffer.common.erasure.Striping;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.BufferPool;
-import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metadata.cluster.MissedWrite;
 import io.coffer.gateway.client.DegradedWrites;
 import io.coffer.gateway.error.RequestException;
@@ -146,11 +145,10 @@ final class ExtentPlacer {
         ClusterMap map = places.maps().get();
         StripeEncoder encoder = null;
         if (volume.scheme() instanceof ProtectionScheme.ErasureCoded coded) {
-            Optional<List<PooledBuffer>> cells = parityCells.tryAcquire(coded.parity());
-            if (cells.isEmpty()) {
+            encoder = StripeEncoder.tryOpen(coded, length, parityCells).orElse(null);
+            if (encoder == null) {
                 return Optional.empty();
             }
-            encoder = new StripeEncoder(coded, length, cells.get());
         }
         Predicate<Member.Place> absent = place ->
                 !VolumePlacement.takesWrites(map, place) || places.health().avoidWrites(place);

@@ -3,9 +3,11 @@ package io.coffer.gateway.object;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.erasure.ErasureCode;
 import io.coffer.common.erasure.Striping;
+import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Cuts the bytes of one extent into the chunks of an erasure code as they arrive. Data go to their chunk at once and are added to the parity
@@ -14,6 +16,7 @@ import java.util.List;
 final class StripeEncoder implements AutoCloseable {
     private final ErasureCode code;
     private final Striping striping;
+    private final BufferPool pool;
     private final List<PooledBuffer> cells;
     private final ByteBuffer[] parity;
     private long position;
@@ -25,8 +28,14 @@ final class StripeEncoder implements AutoCloseable {
         void append(int index, ByteBuffer bytes);
     }
 
-    /** @param cells one for each parity chunk; they belong to the encoder from here on */
-    StripeEncoder(ProtectionScheme.ErasureCoded scheme, long extentLength, List<PooledBuffer> cells) {
+    /** An encoder with cells from the pool, which it gives back when it is closed; empty if too few are free. */
+    static Optional<StripeEncoder> tryOpen(ProtectionScheme.ErasureCoded scheme, long extentLength, BufferPool pool) {
+        return pool.tryAcquire(scheme.parity()).map(cells -> new StripeEncoder(scheme, extentLength, pool, cells));
+    }
+
+    private StripeEncoder(
+            ProtectionScheme.ErasureCoded scheme, long extentLength, BufferPool pool, List<PooledBuffer> cells) {
+        this.pool = pool;
         this.code = ErasureCode.of(scheme);
         this.striping = new Striping(extentLength, scheme.data());
         this.cells = cells;
@@ -53,7 +62,7 @@ final class StripeEncoder implements AutoCloseable {
             for (ByteBuffer cell : parity) {
                 cell.limit(end).position(place.cellOffset());
             }
-            code.addToParity(place.index(), piece, parity);
+            addToParity(place.index(), piece);
             chunks.append(place.index(), piece);
             if (length == place.left() && place.index() == striping.data() - 1) {
                 for (int i = 0; i < parity.length; i++) {
@@ -62,6 +71,16 @@ final class StripeEncoder implements AutoCloseable {
             }
             data.position(data.position() + length);
             position += length;
+        }
+    }
+
+    /** Encrypted bytes come on the heap, where coding is several times slower than copying them out first. */
+    private void addToParity(int index, ByteBuffer piece) {
+        try (PooledBuffer copy = piece.isDirect() ? null : pool.tryAcquire().orElse(null)) {
+            code.addToParity(
+                    index,
+                    copy == null ? piece : copy.buffer().put(piece.duplicate()).flip(),
+                    parity);
         }
     }
 
