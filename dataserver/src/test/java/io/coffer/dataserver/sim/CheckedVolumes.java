@@ -12,7 +12,9 @@ import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.erasure.ErasureCode;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VolumeId;
@@ -25,6 +27,7 @@ import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
@@ -57,8 +60,19 @@ final class CheckedVolumes {
     private long made;
 
     private record Extent(long number, VolumeId volume, ExtentId id, int length) {
-        ByteBuffer content() {
-            return CheckedDisk.content(number, length);
+        /** What a member must have. No extent here is longer than one row of cells. */
+        ByteBuffer chunk(ProtectionScheme scheme, int index) {
+            ByteBuffer content = CheckedDisk.content(number, length);
+            if (!(scheme instanceof ProtectionScheme.ErasureCoded coded)) {
+                return content;
+            }
+            int cell = Math.ceilDiv(length, coded.data());
+            ByteBuffer row = ByteBuffer.allocate(cell * coded.width()).put(content);
+            ByteBuffer[] cells = new ByteBuffer[coded.width()];
+            Arrays.setAll(cells, i -> row.slice(i * cell, cell));
+            ErasureCode.of(coded)
+                    .encode(Arrays.copyOf(cells, coded.data()), Arrays.copyOfRange(cells, coded.data(), cells.length));
+            return row.slice(index * cell, cell);
         }
 
         ChunkAddress at(Volume now, int index) {
@@ -108,14 +122,15 @@ final class CheckedVolumes {
     }
 
     private CompletableFuture<Void> begin(Volume volume, Extent extent, int index, List<ChunkWriter> writers) {
-        int length = extent.length();
+        ByteBuffer chunk = extent.chunk(volume.scheme(), index);
         try {
             ChunkWriter writer = store(volume.members().get(index))
-                    .create(new ChunkDescriptor(extent.at(volume, index), volume.scheme(), length, length));
+                    .create(new ChunkDescriptor(
+                            extent.at(volume, index), volume.scheme(), chunk.remaining(), extent.length()));
             writers.add(writer);
             BlockChecksums checksums = new BlockChecksums();
-            checksums.update(extent.content());
-            writer.write(extent.content());
+            checksums.update(chunk.duplicate());
+            writer.write(chunk);
             return writer.commit(checksums.result());
         } catch (ChunkException e) {
             return CompletableFuture.failedFuture(e);
@@ -195,13 +210,14 @@ final class CheckedVolumes {
 
     /** Returns what went wrong, or null. */
     private @Nullable String read(Extent extent, Volume volume, int index) {
-        ByteBuffer target = ByteBuffer.allocate(extent.length());
+        ByteBuffer expected = extent.chunk(volume.scheme(), index);
+        ByteBuffer target = ByteBuffer.allocate(expected.remaining());
         try {
             store(volume.members().get(index)).read(extent.at(volume, index), 0, target);
         } catch (ChunkException e) {
             return e.error() + ": " + e.getMessage();
         }
-        if (!target.flip().equals(extent.content())) {
+        if (!target.flip().equals(expected)) {
             fail("%s has other bytes on member %d of %s", extent, index, volume);
         }
         return null;

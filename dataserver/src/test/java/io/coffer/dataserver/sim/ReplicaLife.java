@@ -37,12 +37,19 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The life of volumes whose copies are on several nodes: clients write, read and delete while disks fail, hang and lose their power, and while
+ * The life of volumes whose copies or coded chunks are on several nodes: clients write, read and delete while disks fail, hang and lose their power, and while
  * one of them comes back empty, as it was some time ago, or never. Whoever counts as complete must have all that was acknowledged, at any
  * time; and once the troubles are over, repair must make all members whole again.
  */
 public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
     private static final int NODES = 4;
+
+    /** Each leaves a node to spare. */
+    private static final List<ProtectionScheme> SCHEMES = List.of(
+            new ProtectionScheme.Replicated(2),
+            new ProtectionScheme.Replicated(3),
+            new ProtectionScheme.ErasureCoded(2, 1));
+
     private static final int VOLUMES = 3;
     private static final int CLIENTS = 3;
     private static final int MAX_PHASES = 3;
@@ -140,21 +147,15 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
                 .flatMap(node -> placement.map().disks().values().stream()
                         .filter(disk -> disk.node().equals(node.id())))
                 .toList();
-        int copies = 2 + random.nextInt(2);
+        ProtectionScheme scheme = SCHEMES.get(random.nextInt(SCHEMES.size()));
         for (int number = 1; number <= VOLUMES; number++) {
             int first = number;
-            List<Member> members = IntStream.range(0, copies)
+            List<Member> members = IntStream.range(0, scheme.width())
                     .mapToObj(index -> disks.get((first + index) % NODES))
                     .map(disk -> new Member(disk.node(), disk.id()))
                     .toList();
             metadata.given()
-                    .volume(new Volume(
-                            new VolumeId(number),
-                            1,
-                            "replica-" + copies,
-                            new ProtectionScheme.Replicated(copies),
-                            Volume.State.OPEN,
-                            members));
+                    .volume(new Volume(new VolumeId(number), 1, scheme.toString(), scheme, Volume.State.OPEN, members));
         }
     }
 
@@ -361,7 +362,7 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
             }
             switch (random.nextInt(8)) {
                 case 0, 1, 2, 3 -> {
-                    int length = random.nextInt(random.nextBoolean() ? 2000 : CheckedDisk.MAX_LENGTH);
+                    int length = random.nextInt(1, random.nextBoolean() ? 2000 : CheckedDisk.MAX_LENGTH);
                     if (!volumes.write(map, length) || random.nextInt(4) == 0) {
                         map = placement.map();
                     }

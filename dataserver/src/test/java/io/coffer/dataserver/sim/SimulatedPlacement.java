@@ -35,7 +35,7 @@ final class SimulatedPlacement {
         }
     }
 
-    /** Gives a member of each volume that is gone another disk, if one is left and another member has everything. */
+    /** Gives a member of each volume that is gone another disk, if one is left and enough other members have everything. */
     void replaceLostMembers() {
         for (Volume volume : map().volumes().values()) {
             for (int index = 0; index < volume.members().size(); index++) {
@@ -54,7 +54,10 @@ final class SimulatedPlacement {
     }
 
     private void replace(Volume volume, int index) {
-        boolean hasSource = volume.members().stream().anyMatch(member -> member.isCurrent() && !isGone(member.disk()));
+        boolean hasSource = volume.members().stream()
+                        .filter(member -> member.isCurrent() && !isGone(member.disk()))
+                        .count()
+                >= volume.scheme().readQuorum();
         Optional<Disk> successor = map().disks().values().stream()
                 .filter(disk -> disk.state() == Disk.State.HEALTHY
                         && map().nodes().get(disk.node()).state() == Node.State.UP
