@@ -14,30 +14,46 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.dataserver.chunk.OwnChunks;
+import io.coffer.dataserver.repair.RepairQueue;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One node's chunks in memory, from one start of it to its end. What is on the disks outlives it; what it has learned by the way, such as
- * epochs that nobody fenced with, doesn't. A commit is over when the call is, so a fence has nothing to wait for.
+ * epochs that nobody fenced with, doesn't. Some commits of gateways are held up, in the network or in the disk, and a fence waits for the latter.
  */
 final class SimulatedChunks implements OwnChunks {
+    // These are made once, because a stack trace costs more than a hundred calls.
+    @SuppressWarnings("StaticAssignmentOfThrowable")
+    private static final ChunkException NO_ANSWER =
+            new ChunkException(ChunkError.UNAVAILABLE, "the node doesn't answer");
+
+    @SuppressWarnings("StaticAssignmentOfThrowable")
+    private static final ChunkException NO_CHUNK = new ChunkException(ChunkError.NOT_FOUND, "no such chunk");
+
+    @SuppressWarnings("StaticAssignmentOfThrowable")
+    private static final ChunkException NO_DISK = new ChunkException(ChunkError.DISK_FAILED, "the disk isn't here");
+
     /** What is on a disk. */
     static final class Content {
         final DiskId id;
-        final TreeMap<Key, Stored> chunks = new TreeMap<>(Key.ORDER);
+        final TreeMap<Key, Stored> chunks = new TreeMap<>();
         final Map<VolumeId, Long> epochs = new HashMap<>();
         long sequence;
+        boolean full;
+
+        /** Whether it is an old image of itself, which its node has not yet registered. */
+        boolean setBackUnnoticed;
 
         Content(DiskId id) {
             this.id = id;
@@ -45,58 +61,113 @@ final class SimulatedChunks implements OwnChunks {
 
         Content copy() {
             Content copy = new Content(id);
-            copy.chunks.putAll(chunks);
+            chunks.forEach((key, stored) -> copy.chunks.put(key, stored.copy()));
             copy.epochs.putAll(epochs);
             copy.sequence = sequence;
             return copy;
         }
 
-        boolean has(VolumeId volume, ExtentId extent, int index) {
-            return chunks.containsKey(new Key(extent, volume, index));
+        /** Whether it may have lost something of a volume without the map saying so. */
+        boolean hasSuffered(VolumeId volume) {
+            return setBackUnnoticed
+                    || chunks.values().stream()
+                            .anyMatch(stored ->
+                                    stored.damaged && stored.address().volume().equals(volume));
+        }
+
+        DiskStatus status() {
+            long liveBytes = 0;
+            for (Stored stored : chunks.values()) {
+                liveBytes += stored.bytes.length;
+            }
+            Disk.State state = full ? Disk.State.READ_ONLY : Disk.State.HEALTHY;
+            return new DiskStatus(id, "/" + id, state, 1000, full ? 0 : 900, liveBytes, sequence, "");
         }
     }
 
-    record Key(ExtentId extent, VolumeId volume, int index) {
-        static final Comparator<Key> ORDER =
-                Comparator.comparing(Key::extent).thenComparing(Key::volume).thenComparingInt(Key::index);
+    record Key(ExtentId extent, VolumeId volume, int index) implements Comparable<Key> {
+        @Override
+        public int compareTo(Key other) {
+            int order = extent.compareTo(other.extent);
+            order = order != 0 ? order : volume.compareTo(other.volume);
+            return order != 0 ? order : Integer.compare(index, other.index);
+        }
 
         static Key of(ChunkAddress address) {
             return new Key(address.extent(), address.volume(), address.index());
         }
     }
 
-    record Stored(ChunkDescriptor descriptor, byte[] bytes) {}
+    /** A chunk on a disk. */
+    static final class Stored {
+        final ChunkDescriptor descriptor;
+        final byte[] bytes;
 
-    /** What happens around each call: it may fail, and others may do something first. */
-    interface Surroundings {
-        void call(SimulatedChunks store) throws ChunkException;
+        /** Whether it no longer matches its checksums. */
+        boolean damaged;
+
+        /** Whether its bytes were compared with what they should be. */
+        boolean verified;
+
+        Stored(ChunkDescriptor descriptor, byte[] bytes) {
+            this.descriptor = descriptor;
+            this.bytes = bytes;
+        }
+
+        Stored copy() {
+            Stored copy = new Stored(descriptor, bytes);
+            copy.damaged = damaged;
+            return copy;
+        }
+
+        ChunkAddress address() {
+            return descriptor.address();
+        }
     }
+
+    /** @param begun whether the disk has it and has checked its epoch, or it is still in the network */
+    private record LateCommit(Stored chunk, boolean begun, CompletableFuture<Void> answer) {}
 
     private final Map<DiskId, Content> disks = new LinkedHashMap<>();
     private final Map<VolumeId, Long> epochs = new HashMap<>();
-    private final Surroundings surroundings;
-    private final boolean fences;
+    private final List<LateCommit> late = new ArrayList<>();
+    private final SimulatedNode node;
+    private final SimulatedNetwork network;
+    private final RepairQueue repairs;
+    private final Flaw flaw;
 
-    /** @param fences false breaks them, to see that it matters */
-    SimulatedChunks(List<Content> contents, Surroundings surroundings, boolean fences) {
-        this.surroundings = surroundings;
-        this.fences = fences;
+    SimulatedChunks(
+            List<Content> contents, SimulatedNode node, SimulatedNetwork network, RepairQueue repairs, Flaw flaw) {
+        this.node = node;
+        this.network = network;
+        this.repairs = repairs;
+        this.flaw = flaw;
         for (Content content : contents) {
             disks.put(content.id, content);
             content.epochs.forEach((volume, epoch) -> epochs.merge(volume, epoch, Math::max));
         }
     }
 
+    private void call() throws ChunkException {
+        requireAnswer(network.call(node));
+    }
+
+    private void requireAnswer(boolean arrived) throws ChunkException {
+        if (!arrived || node.running != this || node.frozen) {
+            throw NO_ANSWER;
+        }
+    }
+
     private Content disk(DiskId id) throws ChunkException {
         Content content = disks.get(id);
         if (content == null) {
-            throw new ChunkException(ChunkError.DISK_FAILED, "disk " + id + " isn't here");
+            throw NO_DISK;
         }
         return content;
     }
 
     private Content diskOf(ChunkAddress chunk) throws ChunkException {
-        surroundings.call(this);
+        call();
         Content disk = disk(chunk.disk());
         requireCurrent(chunk);
         return disk;
@@ -111,16 +182,24 @@ final class SimulatedChunks implements OwnChunks {
 
     @Override
     public ChunkWriter create(ChunkDescriptor descriptor) throws ChunkException {
-        if (diskOf(descriptor.address()).chunks.containsKey(Key.of(descriptor.address()))) {
+        if (diskWithRoom(descriptor).chunks.containsKey(Key.of(descriptor.address()))) {
             throw new ChunkException(ChunkError.EXISTS, "exists");
         }
-        return new Writer(descriptor);
+        return new Writer(descriptor, true);
     }
 
     @Override
     public ChunkWriter replace(ChunkDescriptor descriptor) throws ChunkException {
-        diskOf(descriptor.address());
-        return new Writer(descriptor);
+        diskWithRoom(descriptor);
+        return new Writer(descriptor, false);
+    }
+
+    private Content diskWithRoom(ChunkDescriptor chunk) throws ChunkException {
+        Content disk = diskOf(chunk.address());
+        if (disk.full) {
+            throw new ChunkException(ChunkError.DISK_FULL, "the disk is full");
+        }
+        return disk;
     }
 
     private final class Writer implements ChunkWriter {
@@ -128,13 +207,17 @@ final class SimulatedChunks implements OwnChunks {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private final BlockChecksums sums = new BlockChecksums();
 
-        Writer(ChunkDescriptor descriptor) {
+        /** Repair waits for its commits without a limit, which one thread can't do. */
+        private final boolean mayBeLate;
+
+        Writer(ChunkDescriptor descriptor, boolean mayBeLate) {
+            this.mayBeLate = mayBeLate;
             this.descriptor = descriptor;
         }
 
         @Override
         public void write(ByteBuffer data) throws ChunkException {
-            surroundings.call(SimulatedChunks.this);
+            call();
             sums.update(data.duplicate());
             byte[] piece = new byte[data.remaining()];
             data.get(piece);
@@ -144,13 +227,19 @@ final class SimulatedChunks implements OwnChunks {
         @Override
         public CompletableFuture<Void> commit(int[] blockChecksums) {
             try {
-                Content disk = diskOf(descriptor.address());
+                diskOf(descriptor.address());
                 if (bytes.size() != descriptor.length() || !Arrays.equals(sums.result(), blockChecksums)) {
                     throw new ChunkException(ChunkError.CHECKSUM_MISMATCH, "not what was sent");
                 }
-                disk.chunks.put(Key.of(descriptor.address()), new Stored(descriptor, bytes.toByteArray()));
-                disk.sequence++;
-                surroundings.call(SimulatedChunks.this); // it may end before the answer leaves
+                Stored chunk = new Stored(descriptor, bytes.toByteArray());
+                boolean isSlow = network.duringSlowCommits != null;
+                if (mayBeLate && (isSlow || network.happens(25))) {
+                    LateCommit commit = new LateCommit(chunk, isSlow || network.happens(2), new CompletableFuture<>());
+                    late.add(commit);
+                    return flaw == Flaw.EARLY_ANSWERS ? CompletableFuture.completedFuture(null) : commit.answer();
+                }
+                store(chunk);
+                requireAnswer(network.passes(node));
                 return CompletableFuture.completedFuture(null);
             } catch (ChunkException e) {
                 return CompletableFuture.failedFuture(e);
@@ -161,13 +250,60 @@ final class SimulatedChunks implements OwnChunks {
         public void close() {}
     }
 
+    private void store(Stored chunk) throws ChunkException {
+        Content disk = disk(chunk.address().disk());
+        disk.chunks.put(Key.of(chunk.address()), chunk);
+        disk.sequence++;
+    }
+
+    /** Ends the commits that were held up. Their writers may have given up long ago. */
+    void finishCommits() {
+        finish(commit -> true);
+    }
+
+    private void finish(Predicate<LateCommit> which) {
+        for (LateCommit commit : late.stream().filter(which).toList()) {
+            late.remove(commit);
+            network.tally.saw(Tally.Seen.LATE_COMMIT);
+            try {
+                if (!commit.begun()) {
+                    requireCurrent(commit.chunk().address());
+                }
+                store(commit.chunk());
+                commit.answer().complete(null);
+            } catch (ChunkException e) {
+                commit.answer().completeExceptionally(e);
+            }
+        }
+    }
+
+    /** Finds every damaged chunk. */
+    void scrub() {
+        for (Content disk : disks.values()) {
+            disk.chunks.values().stream()
+                    .filter(stored -> stored.damaged)
+                    .forEach(stored -> repairs.damaged(stored.address(), "the scrub found it damaged"));
+        }
+    }
+
+    @Override
+    public void reportMissing(ChunkAddress chunk) {
+        repairs.missing(chunk);
+    }
+
     @Override
     public void read(ChunkAddress chunk, long offset, ByteBuffer target) throws ChunkException {
         Stored stored = diskOf(chunk).chunks.get(Key.of(chunk));
         if (stored == null) {
-            throw new ChunkException(ChunkError.NOT_FOUND, "no such chunk");
+            throw NO_CHUNK;
         }
-        target.put(stored.bytes(), (int) offset, target.remaining());
+        if (stored.damaged) {
+            // What a read that fails leaves in the buffer must not count.
+            target.put((byte) ~stored.bytes[(int) offset]);
+            repairs.damaged(chunk, "a read found it damaged");
+            throw new ChunkException(ChunkError.CORRUPT, "the chunk is damaged");
+        }
+        target.put(stored.bytes, (int) offset, target.remaining());
     }
 
     @Override
@@ -199,9 +335,9 @@ final class SimulatedChunks implements OwnChunks {
     @Override
     public List<ChunkDescriptor> list(DiskId disk, @Nullable ExtentId after, long bornBeforeMillis, int limit)
             throws ChunkException {
-        surroundings.call(this);
+        call();
         return disk(disk).chunks.values().stream()
-                .map(Stored::descriptor)
+                .map(stored -> stored.descriptor)
                 .filter(chunk -> after == null || chunk.address().extent().compareTo(after) > 0)
                 .filter(chunk -> chunk.address().extent().birthMillis() < bornBeforeMillis)
                 .limit(limit)
@@ -212,9 +348,9 @@ final class SimulatedChunks implements OwnChunks {
     @Override
     public ChunkPage listVolume(DiskId disk, VolumeId volume, @Nullable ExtentId after, int limit)
             throws ChunkException {
-        surroundings.call(this);
+        call();
         List<ChunkDescriptor> rest = disk(disk).chunks.values().stream()
-                .map(Stored::descriptor)
+                .map(stored -> stored.descriptor)
                 .filter(chunk -> chunk.address().volume().equals(volume))
                 .filter(chunk -> after == null || chunk.address().extent().compareTo(after) > 0)
                 .toList();
@@ -230,34 +366,25 @@ final class SimulatedChunks implements OwnChunks {
 
     @Override
     public void fence(DiskId disk, VolumeId volume, long epoch) throws ChunkException {
-        surroundings.call(this);
+        call();
         Content content = disk(disk);
-        if (!fences) {
+        if (flaw == Flaw.NO_FENCES) {
             return;
         }
         long known = epochs.merge(volume, epoch, Math::max);
         if (known > epoch) {
             throw new ChunkException(ChunkError.STALE_EPOCH, "at epoch " + known);
         }
+        finish(commit -> commit.begun()
+                && commit.chunk().address().volume().equals(volume)
+                && commit.chunk().address().volumeEpoch() < epoch);
         content.epochs.merge(volume, epoch, Math::max);
         content.sequence++;
     }
 
     @Override
     public List<DiskStatus> disks() throws ChunkException {
-        surroundings.call(this);
-        return disks.values().stream()
-                .map(disk -> new DiskStatus(
-                        disk.id,
-                        "/" + disk.id,
-                        Disk.State.HEALTHY,
-                        1000,
-                        900,
-                        disk.chunks.values().stream()
-                                .mapToLong(stored -> stored.bytes().length)
-                                .sum(),
-                        disk.sequence,
-                        ""))
-                .toList();
+        call();
+        return disks.values().stream().map(Content::status).toList();
     }
 }

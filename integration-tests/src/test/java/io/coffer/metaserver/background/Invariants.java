@@ -1,0 +1,249 @@
+package io.coffer.metaserver.background;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.placement.DiskChoice;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What must hold in a simulated cluster, judged by what is really on its disks. */
+final class Invariants {
+    private final SimulatedCluster cluster;
+
+    /** The volumes as they were when their placement was last checked. */
+    private final Map<VolumeId, Long> placedEpochs = new HashMap<>();
+
+    /** A digest of the map, the objects and the disks at the last check. Most events change none of them. */
+    private long checkedState;
+
+    /** Racks that an operator has given up don't count, so a policy that names no domain may spread over hosts from then on. */
+    private boolean sawNodeGivenUp;
+
+    Invariants(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Checks what holds at any time. */
+    void check() {
+        ClusterMap map = cluster.metadata.map();
+        long state = 31 * map.revision() + cluster.ledger.changes();
+        for (SimulatedNode node : cluster.nodes) {
+            for (SimulatedChunks.Content disk : node.disks) {
+                state = 31 * state + disk.sequence + System.identityHashCode(disk) + (disk.setBackUnnoticed ? 1 : 0);
+            }
+        }
+        if (state == checkedState) {
+            return;
+        }
+        checkedState = state;
+        for (Ledger.Extent extent : cluster.ledger.extents()) {
+            check(extent, map.volumes().get(extent.slice().volume()));
+        }
+        sawNodeGivenUp |=
+                map.nodes().values().stream().anyMatch(node -> node.state() == Node.State.LOST && node.draining());
+        for (Volume volume : map.volumes().values()) {
+            if (!Long.valueOf(volume.epoch()).equals(placedEpochs.put(volume.id(), volume.epoch()))) {
+                checkPlacement(volume);
+            }
+        }
+    }
+
+    /** A member may lack a chunk only if the map says that it may, or if its disk has suffered something that nobody can know of yet. */
+    private void check(Ledger.Extent extent, Volume volume) {
+        int slots = 0;
+        for (int index = 0; index < volume.members().size(); index++) {
+            Member member = volume.members().get(index);
+            if (isIntact(member.place(), extent, index)) {
+                slots++;
+                continue;
+            }
+            slots += isIntact(member.previous(), extent, index) ? 1 : 0;
+            SimulatedChunks.Content disk = cluster.content(member.place());
+            boolean isOwed = member.isCurrent() || extent.slice().extent().birthMillis() < member.behindSinceMillis();
+            if (isOwed && disk != null && !disk.setBackUnnoticed && !disk.chunks.containsKey(extent.key(index))) {
+                throw failure(
+                        "member %d lacks extent %s, and the map doesn't say so: %s",
+                        index, extent.slice().extent(), describe(volume));
+            }
+        }
+        if (slots < volume.scheme().readQuorum()) {
+            throw failure(
+                    "only %d chunks are left of extent %s in %s",
+                    slots, extent.slice().extent(), describe(volume));
+        }
+    }
+
+    /** Whether a place has an undamaged chunk. One with other bytes than it should have is a failure. */
+    private boolean isIntact(Member.@Nullable Place place, Ledger.Extent extent, int index) {
+        SimulatedChunks.Content disk = place == null ? null : cluster.content(place);
+        SimulatedChunks.Stored stored = disk == null ? null : disk.chunks.get(extent.key(index));
+        if (stored == null || stored.damaged) {
+            return false;
+        }
+        if (!stored.verified && !Arrays.equals(stored.bytes, extent.chunks().get(index))) {
+            throw failure(
+                    "chunk %d of extent %s has wrong bytes on %s",
+                    index, extent.slice().extent(), place);
+        }
+        stored.verified = true;
+        return true;
+    }
+
+    private void checkPlacement(Volume volume) {
+        if (sawNodeGivenUp && VolumeKind.of(volume).across() == null) {
+            return;
+        }
+        Map<String, Integer> racks = new TreeMap<>();
+        volume.members()
+                .forEach(member -> racks.merge(cluster.node(member.node()).rack(), 1, Integer::sum));
+        if (racks.values().stream().anyMatch(members -> members > SimulatedCluster.mostInOneRack(volume.scheme()))) {
+            throw failure("too many members share a rack, %s: %s", racks, volume);
+        }
+    }
+
+    /** Whether enough chunks of an object are on nodes that a gateway can reach. */
+    boolean isReadable(String key) {
+        Predicate<Member.@Nullable Place> isReached = place -> {
+            SimulatedNode node = place == null ? null : cluster.node(place.node());
+            return node != null && node.serving && !node.frozen && !node.cutOff;
+        };
+        for (Ledger.Extent extent : cluster.ledger.extents(key)) {
+            Volume volume = cluster.metadata.map().volumes().get(extent.slice().volume());
+            long slots = IntStream.range(0, volume.members().size())
+                    .filter(index -> Stream.of(
+                                    volume.members().get(index).place(),
+                                    volume.members().get(index).previous())
+                            .anyMatch(place -> isReached.test(place) && isIntact(place, extent, index)))
+                    .count();
+            if (slots < volume.scheme().readQuorum()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Says what is not yet as it should be once the troubles are over; null if all is well. */
+    @Nullable
+    String firstLack() {
+        ClusterMap map = cluster.metadata.map();
+        for (Volume volume : map.volumes().values()) {
+            for (Member member : volume.members()) {
+                if (!member.isCurrent() || cluster.content(member.place()) == null || DiskChoice.isGone(map, member)) {
+                    return member + " is not whole in " + describe(volume);
+                }
+            }
+        }
+        for (Ledger.Extent extent : cluster.ledger.extents()) {
+            Volume volume = map.volumes().get(extent.slice().volume());
+            for (int index = 0; index < volume.members().size(); index++) {
+                if (!isIntact(volume.members().get(index).place(), extent, index)) {
+                    return "chunk " + index + " of extent " + extent.slice().extent() + " is not repaired in "
+                            + describe(volume);
+                }
+            }
+        }
+        return map.volumes().isEmpty() ? "there are no volumes" : null;
+    }
+
+    /** Whether two slots of a volume have lost what they had. Repair then can't tell the rest of a failed write from an extent that was lost. */
+    boolean hasTwoLosses() {
+        return cluster.metadata.map().volumes().values().stream().anyMatch(this::hasTwoLosses);
+    }
+
+    /**
+     * Whether such a volume has no current member, and no write quorum is sure to include one of its other slots. Nothing then proves that no
+     * acknowledged extent is lost, and its members stay behind.
+     */
+    boolean hasUnprovableVolume() {
+        return cluster.metadata.map().volumes().values().stream()
+                .anyMatch(volume -> volume.members().stream().noneMatch(Member::isCurrent)
+                        && emptiedSlots(volume) >= volume.scheme().writeQuorum()
+                        && volume.members().stream().anyMatch(this::namesLostDisk));
+    }
+
+    private boolean namesLostDisk(Member member) {
+        return cluster.content(member.place()) == null
+                || member.previous() != null && cluster.content(member.previous()) == null;
+    }
+
+    private boolean hasTwoLosses(Volume volume) {
+        return emptiedSlots(volume) > 1;
+    }
+
+    private long emptiedSlots(Volume volume) {
+        return volume.members().stream()
+                .filter(member -> member.isBehindFromTheStart() || cluster.content(member.place()) == null)
+                .count();
+    }
+
+    /** Names a chunk that no version references, or that is not in its slot; null if there is none. */
+    @Nullable
+    String firstLeak() {
+        Set<ExtentId> referenced = new HashSet<>();
+        cluster.ledger.extents().forEach(extent -> referenced.add(extent.slice().extent()));
+        for (SimulatedNode node : cluster.nodes) {
+            for (SimulatedChunks.Content disk : node.disks) {
+                for (SimulatedChunks.Key key : disk.chunks.keySet()) {
+                    Volume volume = cluster.metadata.map().volumes().get(key.volume());
+                    if (!referenced.contains(key.extent())) {
+                        return "nothing references " + key + " on disk " + disk.id;
+                    }
+                    if (!volume.members().get(key.index()).disk().equals(disk.id)) {
+                        return key + " is astray on disk " + disk.id;
+                    }
+                }
+            }
+        }
+        return null;
+    }
+
+    /** A volume and its extents that are not whole: + is a chunk, ! a damaged one, - none, and x a lost disk, each beside its previous place. */
+    private String describe(Volume volume) {
+        Map<ExtentId, String> extents = new TreeMap<>();
+        cluster.nodes.stream()
+                .flatMap(node -> node.disks.stream())
+                .flatMap(disk -> disk.chunks.keySet().stream())
+                .filter(key -> key.volume().equals(volume.id()))
+                .forEach(key -> extents.put(key.extent(), "unreferenced"));
+        cluster.ledger
+                .extents()
+                .forEach(extent -> extents.replace(extent.slice().extent(), "referenced"));
+        StringBuilder text = new StringBuilder(volume.toString());
+        extents.forEach((extent, use) -> {
+            List<String> slots = new ArrayList<>();
+            for (Member member : volume.members()) {
+                SimulatedChunks.Key key = new SimulatedChunks.Key(extent, volume.id(), slots.size());
+                slots.add(sign(member.place(), key) + (member.previous() == null ? "" : sign(member.previous(), key)));
+            }
+            if (!slots.stream().allMatch(slot -> slot.startsWith("+"))) {
+                text.append("\n%s %s %s".formatted(extent, slots, use));
+            }
+        });
+        return text.toString();
+    }
+
+    private String sign(Member.Place place, SimulatedChunks.Key key) {
+        SimulatedChunks.Content disk = cluster.content(place);
+        SimulatedChunks.Stored stored = disk == null ? null : disk.chunks.get(key);
+        return disk == null ? "x" : stored == null ? "-" : stored.damaged ? "!" : "+";
+    }
+
+    private static AssertionError failure(String format, Object... arguments) {
+        return new AssertionError(format.formatted(arguments));
+    }
+}

@@ -1,0 +1,105 @@
+package io.coffer.metaserver.background;
+
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * Destroys data in a simulated cluster, as far as the policy promises to bear it: no volume gets more members that are lost, damaged or
+ * behind than its scheme has losses. A write is acknowledged with fewer chunks than that, so it meets one loss at most.
+ */
+final class Losses {
+    private final SimulatedCluster cluster;
+    private final List<SimulatedGateway> gateways;
+    private final Random random;
+    private final Tally tally;
+
+    Losses(SimulatedCluster cluster, List<SimulatedGateway> gateways) {
+        this.cluster = cluster;
+        this.gateways = gateways;
+        this.random = cluster.random;
+        this.tally = cluster.network.tally;
+    }
+
+    /** An empty disk is in the place of another from the next start on. */
+    void loseDisk(SimulatedNode node) {
+        int index = random.nextInt(node.disks.size());
+        if (admit(List.of(node.disks.get(index)), Tally.Seen.DISK_LOST)) {
+            node.kill();
+            node.disks.set(index, cluster.newDisk());
+        }
+    }
+
+    /** A node is gone with all its disks, and an empty one joins its rack. */
+    void loseNode(SimulatedNode node) {
+        if (admit(node.disks, Tally.Seen.NODE_LOST)) {
+            node.kill();
+            node.gone = true;
+            node.disks.clear();
+            cluster.join(node.rack());
+        }
+    }
+
+    void takeImage(SimulatedNode node) {
+        SimulatedChunks.Content disk = node.disks.get(random.nextInt(node.disks.size()));
+        node.images.put(disk.id, disk.copy());
+    }
+
+    /** A disk is what it was some time ago, from the next start on. An image is used once. */
+    void restoreImage(SimulatedNode node) {
+        int index = random.nextInt(node.disks.size());
+        SimulatedChunks.Content disk = node.disks.get(index);
+        if (node.images.containsKey(disk.id) && admit(List.of(disk), Tally.Seen.OLD_IMAGE)) {
+            node.kill();
+            node.disks.set(index, node.images.remove(disk.id));
+            node.disks.get(index).setBackUnnoticed = true;
+        }
+    }
+
+    /** A chunk no longer matches its checksums. */
+    void damageChunk(SimulatedNode node) {
+        SimulatedChunks.Content disk = node.disks.get(random.nextInt(node.disks.size()));
+        if (!disk.chunks.isEmpty() && admit(List.of(disk), Tally.Seen.CHUNK_DAMAGED)) {
+            List.copyOf(disk.chunks.values()).get(random.nextInt(disk.chunks.size())).damaged = true;
+        }
+    }
+
+    /** After a restart of the survivors, too, enough must be left to meet every write quorum. Otherwise none of them ever counts as current. */
+    private static int bearable(ProtectionScheme scheme) {
+        return Math.min(scheme.losses(), scheme.writeQuorum() - 1);
+    }
+
+    private boolean admit(List<SimulatedChunks.Content> victims, Tally.Seen what) {
+        if (gateways.stream().anyMatch(gateway -> gateway.metLoss)) {
+            return false;
+        }
+        boolean isSecond = false;
+        for (Volume volume : cluster.metadata.map().volumes().values()) {
+            int hit = 0;
+            int impaired = 0;
+            boolean isRebuilding = false;
+            for (Member member : volume.members()) {
+                SimulatedChunks.Content disk = cluster.content(member.place());
+                SimulatedChunks.Content before = member.previous() == null ? null : cluster.content(member.previous());
+                boolean isVictim = disk != null && victims.contains(disk) || before != null && victims.contains(before);
+                hit += isVictim ? 1 : 0;
+                impaired += isVictim || !member.isCurrent() || disk == null || disk.hasSuffered(volume.id()) ? 1 : 0;
+                isRebuilding |= !isVictim && member.previous() != null && before == null;
+            }
+            // A write that is under way may have only one chunk to spare.
+            boolean isWriting = gateways.stream().anyMatch(cluster.network::isBusy);
+            if (hit > 0 && impaired > bearable(volume.scheme()) || hit > 1 && isWriting) {
+                return false;
+            }
+            isSecond |= hit > 0 && isRebuilding;
+        }
+        gateways.forEach(gateway -> gateway.metLoss = cluster.network.isBusy(gateway));
+        tally.saw(what);
+        if (isSecond) {
+            tally.saw(Tally.Seen.SECOND_LOSS);
+        }
+        return true;
+    }
+}

@@ -1,0 +1,67 @@
+package io.coffer.metaserver.background;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** What has happened in runs of a simulation. A step is one event, or one call to a disk or to the metadata. */
+final class Tally {
+    /** What a simulation is there for. */
+    enum Seen {
+        OBJECT_WRITTEN,
+        OBJECT_READ,
+        READ_REBUILT,
+        STAND_IN_CODED,
+        LATE_COMMIT,
+        DISK_LOST,
+        NODE_LOST,
+        OLD_IMAGE,
+        CHUNK_DAMAGED,
+        SECOND_LOSS,
+        MONTH_AWAY,
+        /** A volume became whole only after the orphans were collected. This is rare, and need not happen. */
+        WAITED_FOR_ORPHANS,
+        /** A run ended early with a volume whose members can't prove that they have everything. This is rare, too. */
+        STAYED_BEHIND
+    }
+
+    private final Map<Seen, Long> seen = new TreeMap<>();
+    private long events;
+    private long calls;
+    private long trace;
+
+    void event() {
+        events++;
+    }
+
+    /** @param fingerprint of the moment, by which two runs are told apart */
+    void call(long fingerprint) {
+        calls++;
+        trace = 31 * trace + fingerprint + events;
+    }
+
+    void saw(Seen what) {
+        seen.merge(what, 1L, Long::sum);
+    }
+
+    Set<Seen> seen() {
+        return seen.keySet();
+    }
+
+    long steps() {
+        return events + calls;
+    }
+
+    void add(Tally other) {
+        events += other.events;
+        calls += other.calls;
+        trace += other.trace;
+        other.seen.forEach((what, count) -> seen.merge(what, count, Long::sum));
+    }
+
+    /** The same for runs in which the same has happened. */
+    @Override
+    public String toString() {
+        return "%d steps (%d events, %d calls), trace %x, %s".formatted(steps(), events, calls, trace, seen);
+    }
+}
