@@ -176,6 +176,22 @@ final class Invariants {
                         && volume.members().stream().anyMatch(this::namesLostDisk));
     }
 
+    /** Whether a chunk that nothing references is damaged. If it is the only copy, repair waits for it as for any other. */
+    boolean hasDamagedOrphan() {
+        Set<ExtentId> referenced = referenced();
+        return cluster.nodes.stream()
+                .flatMap(node -> node.disks.stream())
+                .flatMap(disk -> disk.chunks.values().stream())
+                .anyMatch(chunk ->
+                        chunk.damaged && !referenced.contains(chunk.address().extent()));
+    }
+
+    private Set<ExtentId> referenced() {
+        Set<ExtentId> extents = new HashSet<>();
+        cluster.ledger.extents().forEach(extent -> extents.add(extent.slice().extent()));
+        return extents;
+    }
+
     private boolean namesLostDisk(Member member) {
         return cluster.content(member.place()) == null
                 || member.previous() != null && cluster.content(member.previous()) == null;
@@ -194,8 +210,7 @@ final class Invariants {
     /** Names a chunk that no version references, or that is not in its slot; null if there is none. */
     @Nullable
     String firstLeak() {
-        Set<ExtentId> referenced = new HashSet<>();
-        cluster.ledger.extents().forEach(extent -> referenced.add(extent.slice().extent()));
+        Set<ExtentId> referenced = referenced();
         for (SimulatedNode node : cluster.nodes) {
             for (SimulatedChunks.Content disk : node.disks) {
                 for (SimulatedChunks.Key key : disk.chunks.keySet()) {

@@ -245,7 +245,7 @@ final class RepairRun implements AutoCloseable {
             network.tally.saw(Tally.Seen.STAYED_BEHIND);
             return false;
         }
-        if (lack != null && invariants.hasTwoLosses()) {
+        if (lack != null && (invariants.hasTwoLosses() || invariants.hasDamagedOrphan())) {
             network.tally.saw(Tally.Seen.WAITED_FOR_ORPHANS);
             network.time.advance(Duration.ofHours(27));
             lack = until(invariants::firstLack, () -> {
