@@ -35,6 +35,14 @@ final class NodeCommand {
         }
 
         @Command(
+                name = "lost",
+                description = "Stop waiting for a dataserver that is down: rebuild what it had on others now.",
+                mixinStandardHelpOptions = true)
+        int lost(@Parameters(paramLabel = "NODE", description = "A name or id.") String node) throws AdminFailure {
+            return tell("POST", "nodes", node, "lost");
+        }
+
+        @Command(
                 name = "remove",
                 description = "Take a node that nothing is on any more out of the cluster, for good.",
                 mixinStandardHelpOptions = true)

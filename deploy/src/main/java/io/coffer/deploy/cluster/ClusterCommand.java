@@ -134,6 +134,10 @@ public final class ClusterCommand implements Callable<Integer> {
             for (String node : started.removed()) {
                 out().println(node + " stays stopped: it was removed from the cluster");
             }
+            for (String node : started.deleted()) {
+                out().println(node
+                        + " stays stopped: its directory is gone; replace it with 'coffer cluster add' and 'remove'");
+            }
         });
     }
 
@@ -199,8 +203,9 @@ public final class ClusterCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     int remove(@Parameters(paramLabel = "NODE") String node) {
         return with(cluster -> {
-            cluster.remove(node, System.getenv());
-            out().println(node + " was removed; its files stay in " + new File(dir, node) + " until you delete them");
+            boolean hasFiles = cluster.remove(node, System.getenv());
+            out().println(node + " was removed"
+                    + (hasFiles ? "; its files stay in " + new File(dir, node) + " until you delete them" : ""));
         });
     }
 

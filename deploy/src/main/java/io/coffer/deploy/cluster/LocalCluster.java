@@ -103,8 +103,9 @@ final class LocalCluster implements AutoCloseable {
      * A cluster that was started.
      *
      * @param removed the processes that ended because their nodes were removed from the cluster
+     * @param deleted the dataservers that were not started because their directories are gone
      */
-    record Started(RootCredentials root, List<String> removed) {}
+    record Started(RootCredentials root, List<String> removed, List<String> deleted) {}
 
     /**
      * Founds the cluster if there is none yet, and starts what doesn't run. Returns when every process is ready, but for those of nodes that were
@@ -127,16 +128,19 @@ final class LocalCluster implements AutoCloseable {
             files.write(first, "", protection);
         }
         requireMetadata(files, layout);
-        if (!allExist(files, layout)) {
+        List<ClusterNode> deleted = files.deleted();
+        List<ClusterNode> nodes = new ArrayList<>(layout.nodes());
+        nodes.removeAll(deleted);
+        if (!allExist(files, nodes)) {
             NodeProcess founder = process(first);
             founder.start(files.config(first), variables);
             founder.awaitReady(READY_TIMEOUT);
-            invite(files, layout, root, protection);
+            invite(files, first, nodes, root, protection);
         } else {
             inviteEmptyMetaservers(files, layout, root, variables);
         }
         List<NodeProcess> processes = new ArrayList<>();
-        for (ClusterNode node : layout.nodes()) {
+        for (ClusterNode node : nodes) {
             NodeProcess process = process(node);
             process.start(files.config(node), node.role() == Node.Role.DATASERVER ? Map.of() : variables);
             processes.add(process);
@@ -155,7 +159,8 @@ final class LocalCluster implements AutoCloseable {
                 .filter(NodeProcess::wasRemoved)
                 .map(process -> process.node().name())
                 .toList();
-        return new Started(root, removed);
+        return new Started(
+                root, removed, deleted.stream().map(ClusterNode::name).toList());
     }
 
     /** Without this the first metaserver would found another cluster beside the data of the old one. */
@@ -216,8 +221,8 @@ final class LocalCluster implements AutoCloseable {
         return start(layout, "", environment);
     }
 
-    private static boolean allExist(NodeFiles files, ClusterLayout layout) throws IOException {
-        for (ClusterNode node : layout.nodes()) {
+    private static boolean allExist(NodeFiles files, List<ClusterNode> nodes) throws IOException {
+        for (ClusterNode node : nodes) {
             if (!files.exist(node)) {
                 return false;
             }
@@ -226,11 +231,11 @@ final class LocalCluster implements AutoCloseable {
     }
 
     /** Makes a token and the configuration of each process that has none yet. */
-    private static void invite(NodeFiles files, ClusterLayout layout, RootCredentials root, String protection)
+    private static void invite(
+            NodeFiles files, ClusterNode first, List<ClusterNode> nodes, RootCredentials root, String protection)
             throws IOException, AdminFailure {
-        ClusterNode first = layout.of(Node.Role.METASERVER).getFirst();
         try (Membership members = new Membership(first, root)) {
-            for (ClusterNode node : layout.nodes()) {
+            for (ClusterNode node : nodes) {
                 if (!files.exist(node)) {
                     files.write(node, members.invite(node.role()), protection);
                 }
@@ -299,11 +304,16 @@ final class LocalCluster implements AutoCloseable {
             throws IOException, StartException, InterruptedException {
         ClusterLayout layout = layout();
         ClusterNode node = layout.require(name);
+        NodeFiles files = new NodeFiles(directory, path, layout);
+        if (!files.exist(node)) {
+            throw new StartException(
+                    name + " has lost its directory: replace it with 'coffer cluster add' and 'remove'");
+        }
         RootCredentials root = RootCredentials.find(environment, directory, new SecureRandom());
         NodeProcess process = process(node);
         process.terminate(STOP_TIMEOUT);
         process.start(
-                new NodeFiles(directory, path, layout).config(node),
+                files.config(node),
                 node.role() == Node.Role.DATASERVER
                         ? Map.of()
                         : Map.of(
@@ -327,7 +337,7 @@ final class LocalCluster implements AutoCloseable {
             }
         }
         ClusterNode added = before.next(
-                freeName(role),
+                freeName(before, role),
                 role,
                 role == Node.Role.GATEWAY ? behindGateways(before, taken) : () -> freePort(taken));
         try (Membership members = new Membership(asked, root)) {
@@ -355,20 +365,24 @@ final class LocalCluster implements AutoCloseable {
         return free ? next::nextInt : () -> freePort(taken);
     }
 
-    /** No directory has it: those of removed nodes stay, and hold what was theirs. */
-    private String freeName(Node.Role role) throws IOException {
-        int number = 1;
-        while (directory.exists(ClusterNode.command(role) + "-" + number)) {
-            number++;
+    /** Neither a process nor a directory has it. The directories of removed nodes stay, and those of lost nodes may be gone. */
+    private String freeName(ClusterLayout layout, Node.Role role) throws IOException {
+        List<String> taken = layout.nodes().stream().map(ClusterNode::name).toList();
+        for (int number = 1; ; number++) {
+            String name = ClusterNode.command(role) + "-" + number;
+            if (!taken.contains(name) && !directory.exists(name)) {
+                return name;
+            }
         }
-        return ClusterNode.command(role) + "-" + number;
     }
 
     /**
      * Takes a node out of the cluster, for good: what is on it moves to others first. Its directory stays. What was interrupted is finished by the
      * next call.
+     *
+     * @return whether it has a directory
      */
-    void remove(String name, Map<String, String> environment)
+    boolean remove(String name, Map<String, String> environment)
             throws IOException, StartException, InterruptedException, AdminFailure {
         ClusterLayout before = layout();
         ClusterNode removed = before.require(name);
@@ -394,6 +408,7 @@ final class LocalCluster implements AutoCloseable {
         ClusterLayout after = before.without(removed);
         after.write(directory);
         new NodeFiles(directory, path, after).renewMetaservers(before);
+        return directory.exists(name);
     }
 
     /** A process with the admin interface that is ready, but for the named one. */

@@ -72,11 +72,11 @@ final class Membership implements AutoCloseable {
         }
     }
 
-    /** Each copy of a volume is on another dataserver. */
+    /** Each member of a volume is on another dataserver. */
     private void requireOthers(ClusterNode leaving) throws AdminFailure, StartException {
-        int copies = 0;
+        int width = 0;
         for (JsonNode volume : client.list(Map.of(), "volumes")) {
-            copies = Math.max(copies, volume.path("members").size());
+            width = Math.max(width, volume.path("members").size());
         }
         Set<String> others = new HashSet<>();
         for (JsonNode node : client.list(Map.of(), "nodes")) {
@@ -87,9 +87,9 @@ final class Membership implements AutoCloseable {
                 others.add(node.path("name").asString(""));
             }
         }
-        if (others.size() < copies) {
-            throw new StartException("there are " + copies + " copies of what is stored, and without " + leaving.name()
-                    + " only " + others.size() + " dataservers for them: add another one first");
+        if (others.size() < width) {
+            throw new StartException("volumes have up to " + width + " members, and without " + leaving.name()
+                    + " there are only " + others.size() + " dataservers for them: add another one first");
         }
     }
 

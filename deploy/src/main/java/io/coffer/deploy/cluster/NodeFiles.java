@@ -90,6 +90,20 @@ final class NodeFiles {
         return joined;
     }
 
+    /**
+     * The dataservers whose directories were deleted. While a cluster is founded, all configurations are written before a second node joins, so one
+     * that is missing afterwards was there once.
+     */
+    List<ClusterNode> deleted() throws IOException, StartException {
+        List<ClusterNode> deleted = new ArrayList<>();
+        for (ClusterNode node : layout.of(Node.Role.DATASERVER)) {
+            if (!exist(node)) {
+                deleted.add(node);
+            }
+        }
+        return deleted.isEmpty() || joined(layout.nodes()).size() > 1 ? deleted : List.of();
+    }
+
     Optional<NodeIdentity> identity(ClusterNode node) throws IOException, StartException {
         return NodeIdentity.load(keys(node));
     }
@@ -116,6 +130,9 @@ final class NodeFiles {
     /** After a metaserver came or went: names those of today to all, for their next starts, but where an operator has written others. */
     void renewMetaservers(ClusterLayout before) throws IOException {
         for (ClusterNode node : layout.nodes()) {
+            if (!exist(node)) {
+                continue;
+            }
             String text = read(node);
             String renewed = text.replace(metaservers(before), metaservers(layout));
             if (!renewed.equals(text)) {

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.deploy.node.Dismissal;
 import io.coffer.deploy.server.RootCredentials;
 import io.coffer.deploy.server.StartException;
@@ -129,6 +130,23 @@ final class LocalClusterTest {
             assertThat(names(cluster)).containsExactly("metaserver-1", "dataserver-2", "gateway-1", "dataserver-3");
             assertThat(cluster.start(SIZE, "replica-2", ROOT).removed()).isEmpty();
             assertThat(names(cluster)).doesNotContain("dataserver-1");
+        }
+    }
+
+    @Test
+    void aDataserverWhoseDirectoryWasDeletedStaysStoppedAndIsReplacedUnderAnotherName() throws Exception {
+        FileSystem files = RealFileSystem.at(directory.toString());
+        for (String joined : List.of("metaserver-1", "gateway-1")) {
+            files.createDirectories(joined + "/data/keys/" + NodeIdentity.FILE);
+        }
+        files.deleteRecursively("dataserver-1");
+        try (LocalCluster cluster = open()) {
+            assertThat(cluster.start(SIZE, "replica-2", ROOT).deleted()).containsExactly("dataserver-1");
+            assertThat(asked).isEmpty();
+            assertThatThrownBy(() -> cluster.restart("dataserver-1", ROOT)).hasMessageContaining("lost its directory");
+            assertThat(cluster.add(Node.Role.DATASERVER, ROOT).name()).isEqualTo("dataserver-3");
+            assertThat(cluster.remove("dataserver-1", ROOT)).isFalse();
+            assertThat(names(cluster)).containsExactly("metaserver-1", "dataserver-2", "gateway-1", "dataserver-3");
         }
     }
 

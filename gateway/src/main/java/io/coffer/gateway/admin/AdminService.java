@@ -150,6 +150,7 @@ public final class AdminService implements ExchangeHandler {
                 route("GET", "nodes", cluster::listNodes),
                 route("POST", "nodes/*/drain", cluster::drainNode),
                 route("POST", "nodes/*/undrain", cluster::undrainNode),
+                route("POST", "nodes/*/lost", cluster::giveUpNode),
                 route("DELETE", "nodes/*", cluster::removeNode),
                 route("GET", "metaservers", cluster::listGroups),
                 route("POST", "metaservers/*", cluster::addMetaserver),

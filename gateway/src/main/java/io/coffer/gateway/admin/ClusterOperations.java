@@ -65,6 +65,23 @@ final class ClusterOperations {
         return null;
     }
 
+    /** Ends the wait for a dataserver that is down: its volumes get other members now. It is up again with its next heartbeat. */
+    @Nullable
+    Object giveUpNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        Node node = node(request);
+        if (node.role() != Node.Role.DATASERVER) {
+            throw AdminException.invalid(node.label() + " is no dataserver");
+        }
+        if (node.state() == Node.State.UP) {
+            throw new AdminException(
+                    409,
+                    "NodeIsUp",
+                    node.label() + " is up: drain it instead, or try again in a few seconds if it has just died");
+        }
+        metadata.tell(new NodeCommand.SetNodeState(node.id(), Node.State.LOST));
+        return null;
+    }
+
     /** Of a node that nothing is on any more. */
     @Nullable
     Object removeNode(AdminRequest request) throws AdminException, RefusedException, RequestException {

@@ -85,6 +85,19 @@ final class AdminClusterTest extends AdminFixture {
     }
 
     @Test
+    void onlyADataserverThatIsDownCanBeCalledLost() {
+        group.given().map(ClusterMap.of(1, List.of(new Node(node(1), "site/rack/node", "")), List.of(), List.of()));
+        String lost = "/v1/nodes/" + node(1) + "/lost";
+        refused(run("POST", lost, ""), 409, "NodeIsUp");
+        refused(run("POST", "/v1/nodes/nobody/lost", ""), 404, "NoSuchNode");
+        assertThat(group.map().nodes().get(node(1)).state()).isEqualTo(Node.State.UP);
+
+        group.tell(new NodeCommand.SetNodeState(node(1), Node.State.DOWN));
+        assertThat(run("POST", lost, "").status()).isEqualTo(204);
+        assertThat(group.map().nodes().get(node(1)).state()).isEqualTo(Node.State.LOST);
+    }
+
+    @Test
     void aDiskThatIsNotHealthyIsShownWithTheReason() {
         DiskId full = disk(1);
         DiskId missing = disk(2);

@@ -181,7 +181,12 @@ public final class CallerRights implements ServerInterceptor {
                 caller.role() != Node.Role.DATASERVER
                         || is(caller, command.getRegisterDisk().getDisk().getNode());
             case REPORT_DISK, MEMBER_CAUGHT_UP -> caller.role() != Node.Role.GATEWAY;
-            case INITIALIZE_CLUSTER, SET_NODE_STATE, REDEEM_TOKEN, NOTE_PURGE, PURGE_PARTITION, RAISE_GROUP_VERSION ->
+            case SET_NODE_STATE ->
+                // A gateway tells it for an operator who calls a node lost. Only heartbeats say that a node is up.
+                caller.role() == Node.Role.METASERVER
+                        || caller.role() == Node.Role.GATEWAY
+                                && command.getSetNodeState().getState() == Node.State.LOST.toMessage();
+            case INITIALIZE_CLUSTER, REDEEM_TOKEN, NOTE_PURGE, PURGE_PARTITION, RAISE_GROUP_VERSION ->
                 caller.role() == Node.Role.METASERVER;
             case SET_DOCUMENT -> maySee(caller, command.getSetDocument().getName());
             default -> caller.role() != Node.Role.DATASERVER;

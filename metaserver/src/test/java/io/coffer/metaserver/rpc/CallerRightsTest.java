@@ -225,6 +225,14 @@ final class CallerRightsTest {
     }
 
     @Test
+    void aGatewayMayCallANodeLostButNotUp() {
+        assertThat(tell(role -> new NodeCommand.SetNodeState(OTHER, Node.State.LOST)))
+                .isEqualTo(NO_DATASERVER);
+        assertThat(tell(role -> new NodeCommand.SetNodeState(OTHER, Node.State.UP)))
+                .isEqualTo(METASERVER);
+    }
+
+    @Test
     void aNodeThatWasRemovedIsToldSoWhateverItAsks() throws Exception {
         Node.Role role = Node.Role.GATEWAY;
         Iterator<MapUpdate> watched = metadata(role).watchMap(WatchMapRequest.getDefaultInstance());
