@@ -64,6 +64,7 @@ class ClusterFaultsIT {
         cluster = ClusterProcesses.start(clusterDirectory, 3, DATASERVERS, 2);
         // It serves before each group has three members.
         cluster.names("metaserver").forEach(cluster::awaitMember);
+        cluster.admin(0, ClusterHistory.CREATE_CODED_POLICY);
     }
 
     @AfterAll
@@ -83,7 +84,7 @@ class ClusterFaultsIT {
     }
 
     private void load(String test) {
-        history = ClusterHistory.start("ClusterFaultsIT-" + test, cluster.gateways());
+        history = ClusterHistory.startHalfCoded("ClusterFaultsIT-" + test, cluster.gateways());
     }
 
     @AfterEach

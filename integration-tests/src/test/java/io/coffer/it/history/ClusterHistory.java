@@ -24,6 +24,11 @@ import tools.jackson.databind.JsonNode;
  * back by itself. The seed is printed and replays with {@code -Dseed=}.
  */
 public final class ClusterHistory {
+    /** The words of {@code coffer admin} that make the policy of {@link #startHalfCoded}. It codes short objects too, and bears one loss. */
+    static final String[] CREATE_CODED_POLICY = {
+        "protection", "create", "all-coded", "--large", "ec-2+1", "--small", "replica-3", "--small-below", "0"
+    };
+
     private static final int CLIENTS = 6;
     private static final int SMALL = 4_000;
     private static final int MOST_UNANSWERED = 200;
@@ -34,9 +39,11 @@ public final class ClusterHistory {
     private final long seed;
     private final Random random;
     private final List<URI> gateways;
+    private final List<String> keys;
     private final SpreadLoad load;
 
-    private ClusterHistory(String test, List<URI> gateways, int clients) {
+    private ClusterHistory(String test, List<URI> gateways, int clients, List<String> keys) {
+        this.keys = keys;
         this.test = test;
         this.bucket = test.toLowerCase(Locale.ROOT);
         this.seed = Long.getLong("seed", System.nanoTime());
@@ -45,13 +52,18 @@ public final class ClusterHistory {
         System.out.println(test + ": seed " + seed);
         try (RecordingClient client = new RecordingClient(CLIENTS, gateways.getFirst(), bucket, history)) {
             client.s3().createBucket(request -> request.bucket(bucket));
+            if (keys.equals(RandomRequests.HALF_CODED)) {
+                client.s3()
+                        .createBucket(request -> request.bucket(client.bucketOf(RecordingClient.CODED))
+                                .overrideConfiguration(more -> more.putHeader("x-coffer-protection", "all-coded")));
+            }
         }
         this.load = new SpreadLoad(
                 clients,
                 random,
                 gateways,
                 (number, at) -> new RecordingClient(number, at, bucket, history),
-                RandomRequests::send);
+                (client, own) -> RandomRequests.send(client, own, keys));
     }
 
     /**
@@ -60,12 +72,17 @@ public final class ClusterHistory {
      * @param test whose it is; also names the bucket, so that tests can share a cluster
      */
     public static ClusterHistory start(String test, List<URI> gateways) {
-        return new ClusterHistory(test, gateways, CLIENTS);
+        return new ClusterHistory(test, gateways, CLIENTS, RandomRequests.KEYS);
+    }
+
+    /** The same with half of the keys in a second bucket, whose policy {@link #CREATE_CODED_POLICY} has made. */
+    static ClusterHistory startHalfCoded(String test, List<URI> gateways) {
+        return new ClusterHistory(test, gateways, CLIENTS, RandomRequests.HALF_CODED);
     }
 
     /** The same with half as many clients, for a test that has another load beside them. */
     public static ClusterHistory startLight(String test, List<URI> gateways) {
-        return new ClusterHistory(test, gateways, CLIENTS / 2);
+        return new ClusterHistory(test, gateways, CLIENTS / 2, RandomRequests.KEYS);
     }
 
     /** Says what happens next, and how it went since the last time. */
@@ -153,7 +170,7 @@ public final class ClusterHistory {
                     assertThat(now.path("degradedVolumes").asInt()).isZero();
                     assertThat(now.path("redundancy").asString()).isEqualTo("WHOLE");
                 });
-        gateways.forEach(at -> RandomRequests.readEverythingOnce(CLIENTS, at, bucket, history));
+        gateways.forEach(at -> RandomRequests.readEverythingOnce(CLIENTS, at, bucket, history, keys));
         assertThat(LinearizabilityChecker.findViolation(history.operations()))
                 .as("seed %s", seed)
                 .isEmpty();

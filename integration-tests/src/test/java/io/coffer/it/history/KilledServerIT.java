@@ -55,7 +55,7 @@ class KilledServerIT {
             assertThat(history.unanswered())
                     .as("requests without an answer; a kill explains one of each client")
                     .isLessThanOrEqualTo(CLIENTS * KILLS);
-            RandomRequests.readEverythingOnce(CLIENTS, store.s3(), BUCKET, history);
+            RandomRequests.readEverythingOnce(CLIENTS, store.s3(), BUCKET, history, RandomRequests.KEYS);
             List<KeyOperation> recorded = history.operations();
             System.out.println("KilledServerIT: " + recorded.size() + " operations, " + KILLS + " kills");
             assertThat(LinearizabilityChecker.findViolation(recorded))

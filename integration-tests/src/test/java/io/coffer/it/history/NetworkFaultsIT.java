@@ -62,7 +62,8 @@ class NetworkFaultsIT {
         HostNetwork.assumePossible();
         try (HostNetwork network = HostNetwork.make(9);
                 JoinedCluster cluster = JoinedCluster.start(directory, network, 3, 4, 2)) {
-            ClusterHistory history = ClusterHistory.start("NetworkFaultsIT", cluster.gateways());
+            cluster.admin(0, ClusterHistory.CREATE_CODED_POLICY);
+            ClusterHistory history = ClusterHistory.startHalfCoded("NetworkFaultsIT", cluster.gateways());
             try {
                 history.pause(3, 2);
                 for (Trouble trouble : Trouble.values()) {

@@ -4,12 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 
 /** Writes, reads and deletes of a few keys, conditional ones among them. */
 final class RandomRequests {
-    private static final int KEYS = 8;
+    static final List<String> KEYS =
+            IntStream.range(0, 8).mapToObj(i -> "key-" + i).toList();
+
+    /** As many keys, of which half are in the bucket with an erasure code. */
+    static final List<String> HALF_CODED = IntStream.range(0, 8)
+            .mapToObj(i -> (i % 2 == 0 ? "key-" : RecordingClient.CODED) + i)
+            .toList();
 
     /** Lengths that are inlined, and that fill less and more than one checksum block. */
     private static final int[] LENGTHS = {16, 4_000, 20_000, 70_000};
@@ -23,7 +31,11 @@ final class RandomRequests {
 
     /** Returns whether there was an answer. */
     static boolean send(RecordingClient client, Random random) {
-        String key = "key-" + random.nextInt(KEYS);
+        return send(client, random, KEYS);
+    }
+
+    static boolean send(RecordingClient client, Random random, List<String> keys) {
+        String key = keys.get(random.nextInt(keys.size()));
         int length = random.nextInt(ONE_LONG_IN) == 0 ? LONG : LENGTHS[random.nextInt(LENGTHS.length)];
         return switch (random.nextInt(10)) {
             case 0, 1, 2 -> client.write(key, length);
@@ -35,15 +47,18 @@ final class RandomRequests {
     }
 
     /** Reads every key once, and compares it with what the listing tells. */
-    static void readEverythingOnce(int client, URI at, String bucket, History history) {
+    static void readEverythingOnce(int client, URI at, String bucket, History history, List<String> keys) {
         try (RecordingClient reader = new RecordingClient(client, at, bucket, history)) {
             Map<String, String> listed = new HashMap<>();
-            reader.s3()
-                    .listObjectsV2Paginator(request -> request.bucket(bucket).maxKeys(5))
-                    .contents()
-                    .forEach(object -> listed.put(object.key(), object.eTag()));
-            for (int i = 0; i < KEYS; i++) {
-                String key = "key-" + i;
+            for (String listedBucket :
+                    keys.stream().map(reader::bucketOf).distinct().toList()) {
+                reader.s3()
+                        .listObjectsV2Paginator(
+                                request -> request.bucket(listedBucket).maxKeys(3))
+                        .contents()
+                        .forEach(object -> listed.put(object.key(), object.eTag()));
+            }
+            for (String key : keys) {
                 RecordingClient.Found found = reader.read(key)
                         .orElseThrow(() -> new AssertionError(key + " can't be read at " + at, history.lastFailure()));
                 assertThat(found.etag())

@@ -28,6 +28,8 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
  * Thread-safe.
  */
 final class RecordingClient implements AutoCloseable {
+    static final String CODED = "coded-";
+
     /** The shortest part but the last; a longer value is uploaded in parts. */
     static final int PART_BYTES = 5 << 20;
 
@@ -56,6 +58,11 @@ final class RecordingClient implements AutoCloseable {
         return s3;
     }
 
+    /** Keys that begin with {@link #CODED} are kept in a second bucket. */
+    String bucketOf(String key) {
+        return key.startsWith(CODED) ? CODED + bucket : bucket;
+    }
+
     boolean write(String key, int length) {
         return length > PART_BYTES ? writeInParts(key, length) : writeAtOnce(key, length);
     }
@@ -64,7 +71,7 @@ final class RecordingClient implements AutoCloseable {
         String value = history.newValue(number, length);
         long called = System.nanoTime();
         try {
-            String etag = s3.putObject(request -> request.bucket(bucket).key(key), body(value))
+            String etag = s3.putObject(request -> request.bucket(bucketOf(key)).key(key), body(value))
                     .eTag();
             history.learn(value, etag);
             return record(key, called, new Effect.Write(value), true);
@@ -81,14 +88,14 @@ final class RecordingClient implements AutoCloseable {
         boolean completing = false;
         try {
             String upload = s3.createMultipartUpload(
-                            request -> request.bucket(bucket).key(key))
+                            request -> request.bucket(bucketOf(key)).key(key))
                     .uploadId();
             List<CompletedPart> parts = new ArrayList<>();
             for (int from = 0; from < length; from += PART_BYTES) {
                 int part = parts.size() + 1;
                 byte[] some = Arrays.copyOfRange(bytes, from, Math.min(length, from + PART_BYTES));
                 String etag = s3.uploadPart(
-                                request -> request.bucket(bucket)
+                                request -> request.bucket(bucketOf(key))
                                         .key(key)
                                         .uploadId(upload)
                                         .partNumber(part),
@@ -98,7 +105,7 @@ final class RecordingClient implements AutoCloseable {
             }
             called = System.nanoTime();
             completing = true;
-            String etag = s3.completeMultipartUpload(request -> request.bucket(bucket)
+            String etag = s3.completeMultipartUpload(request -> request.bucket(bucketOf(key))
                             .key(key)
                             .uploadId(upload)
                             .multipartUpload(multipart -> multipart.parts(parts)))
@@ -117,7 +124,7 @@ final class RecordingClient implements AutoCloseable {
     boolean delete(String key) {
         long called = System.nanoTime();
         try {
-            s3.deleteObject(request -> request.bucket(bucket).key(key));
+            s3.deleteObject(request -> request.bucket(bucketOf(key)).key(key));
             return record(key, called, new Effect.Delete(), true);
         } catch (SdkException | UncheckedIOException e) {
             return unanswered(key, called, new Effect.Delete(), e);
@@ -129,7 +136,7 @@ final class RecordingClient implements AutoCloseable {
         long called = System.nanoTime();
         Outcome outcome = outcome(() -> history.learn(
                 value,
-                s3.putObject(request -> request.bucket(bucket).key(key).ifNoneMatch("*"), body(value))
+                s3.putObject(request -> request.bucket(bucketOf(key)).key(key).ifNoneMatch("*"), body(value))
                         .eTag()));
         return record(key, called, new Effect.ConditionalWrite(null, value, outcome), outcome != null);
     }
@@ -149,7 +156,7 @@ final class RecordingClient implements AutoCloseable {
         Outcome outcome = outcome(() -> history.learn(
                 value,
                 s3.putObject(
-                                request -> request.bucket(bucket)
+                                request -> request.bucket(bucketOf(key))
                                         .key(key)
                                         .ifMatch(found.get().etag()),
                                 body(value))
@@ -164,7 +171,8 @@ final class RecordingClient implements AutoCloseable {
     Optional<Found> read(String key) {
         long called = System.nanoTime();
         try {
-            var got = s3.getObjectAsBytes(request -> request.bucket(bucket).key(key));
+            var got =
+                    s3.getObjectAsBytes(request -> request.bucket(bucketOf(key)).key(key));
             String value = ValueBody.valueOf(got.asByteArray());
             String etag = got.response().eTag();
             String known = history.etagOf(value);
