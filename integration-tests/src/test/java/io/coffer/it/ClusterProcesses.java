@@ -3,6 +3,7 @@ package io.coffer.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.deploy.cluster.Liveness;
+import io.coffer.it.store.Store;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -83,8 +84,13 @@ public final class ClusterProcesses implements AutoCloseable {
         }
     }
 
+    /** The cluster that somebody else has started in a directory. */
+    static ClusterProcesses in(Path directory) throws IOException, InterruptedException {
+        return new ClusterProcesses(directory, Map.of());
+    }
+
     /** The first of some ports in a row that are free, and that the system gives to no connection. */
-    private static int freeRow(int count) throws IOException {
+    static int freeRow(int count) throws IOException {
         Random random = new Random();
         for (int tries = 0; tries < 1000; tries++) {
             int first = random.nextInt(12_000, 32_768 - count);
@@ -134,6 +140,11 @@ public final class ClusterProcesses implements AutoCloseable {
                 .filter(line -> line.role().equals("gateway"))
                 .map(line -> URI.create("http://" + line.address()))
                 .toList();
+    }
+
+    /** The root account's client of the first gateway. */
+    public Store client() {
+        return new Store(gateways().getFirst(), admin(0), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
     }
 
     /** The admin interface of the n-th gateway: the port behind its S3. */
@@ -238,6 +249,14 @@ public final class ClusterProcesses implements AutoCloseable {
                 .toList();
     }
 
+    /** The sum of a metric's values, with labels or without. */
+    double sum(String name, String metric) throws IOException {
+        return metrics(name).stream()
+                .filter(line -> line.startsWith(metric + "{") || line.startsWith(metric + " "))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                .sum();
+    }
+
     /** Where a process keeps what it keeps. */
     public Path directory(String name) {
         return directory.resolve(name);
@@ -271,7 +290,7 @@ public final class ClusterProcesses implements AutoCloseable {
         killAll(directory);
     }
 
-    private static void killAll(Path directory) throws IOException {
+    static void killAll(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return;
         }
