@@ -109,8 +109,9 @@ public final class ClusterHistory {
 
     /** No client was without an answer for so long, until now. */
     public void requireWaitsBelow(Duration bound) {
+        assertThat(load.failures()).isEmpty();
         assertThat(load.longestWithoutAnswer())
-                .as("how long a client had no answer")
+                .as("how long a client had no answer; the last failure was %s", history.lastFailure())
                 .isLessThan(bound);
     }
 
