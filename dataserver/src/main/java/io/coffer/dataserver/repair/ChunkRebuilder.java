@@ -105,12 +105,15 @@ final class ChunkRebuilder {
             return fenced;
         }
 
-        /** One try, in which each place may fail once. */
+        /** One try. A place that fails is not asked again, unless only that piece of its chunk may be damaged. */
         private final class Attempt {
             private final List<ChunkSource> untried = new ArrayList<>(sources);
 
-            /** Of distinct slots; they have delivered every piece that they were asked for. */
+            /** Of distinct slots; they have delivered the last piece that they were asked for. */
             private final List<ChunkSource> delivering = new ArrayList<>();
+
+            /** These could not read the current piece. They are the last resort for later ones. */
+            private final List<ChunkSource> damaged = new ArrayList<>();
 
             private final Set<ChunkSource> lacking = new HashSet<>();
             private boolean unanswered;
@@ -143,6 +146,8 @@ final class ChunkRebuilder {
 
             /** The first buffer gets the piece, the second is for the witness, and the others are for the sources. */
             private boolean compute(long offset, ByteBuffer[] buffers) {
+                untried.addAll(damaged);
+                damaged.clear();
                 ByteBuffer[] cells = Arrays.copyOfRange(buffers, 2, buffers.length);
                 for (int i = 0; i < cells.length; ) {
                     if (i == delivering.size()) {
@@ -203,6 +208,10 @@ final class ChunkRebuilder {
                         lacking.add(source);
                     } else {
                         unanswered = true;
+                    }
+                    // A bad sector is reported as DISK_FAILED.
+                    if (e.error() == ChunkError.CORRUPT || e.error() == ChunkError.DISK_FAILED) {
+                        damaged.add(source);
                     }
                     LOG.debug(
                             "extent {} can't be read from disk {}: {}",

@@ -43,6 +43,7 @@ final class ChunkRebuilderTest {
     private static final ExtentId EXTENT = OpenStore.extent(1);
 
     private final List<OpenStore> stores = new ArrayList<>();
+    private final List<CrashableFileSystem> disks = new ArrayList<>();
     private final Set<Integer> away = new HashSet<>();
     private final BufferPool pieces = BufferPool.tracing(64 << 10, 5);
     private byte[][] chunks;
@@ -51,7 +52,8 @@ final class ChunkRebuilderTest {
     @BeforeEach
     void open() throws Exception {
         for (int i = 0; i <= NEW; i++) {
-            stores.add(OpenStore.numbered(i + 1, new CrashableFileSystem()));
+            disks.add(new CrashableFileSystem());
+            stores.add(OpenStore.numbered(i + 1, disks.getLast()));
         }
         code(100_000);
     }
@@ -145,6 +147,22 @@ final class ChunkRebuilderTest {
                 stores.get(NEW).store.delete(address(NEW, slot));
             }
         }
+    }
+
+    @Test
+    void chunksThatAreDamagedInDifferentPlacesAreSourcesTogether() throws Exception {
+        int piece = pieces.bufferBytes();
+        code(3 * 4 * piece);
+        put(1, 2, 3, 4);
+        for (int slot = 1; slot < NEW; slot++) {
+            BitRot.damage(disks.get(slot), chunks[slot], (slot - 1) * piece);
+        }
+        away.add(0);
+        assertThat(rebuild(0)).isEqualTo(Result.COPIED);
+
+        stores.get(NEW).store.delete(address(NEW, 0));
+        BitRot.damage(disks.get(1), chunks[1], piece);
+        assertThat(rebuild(0)).isEqualTo(Result.UNREADABLE);
     }
 
     @Test
