@@ -10,6 +10,7 @@ import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.Deletion;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Exposure;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
@@ -197,10 +198,11 @@ public final class StrayChunks implements RepairStep {
             return;
         }
         ChunkPage page = own.listVolume(place.disk(), place.volume(), sweptUpTo, PAGE);
+        boolean canBeRepaired = Exposure.of(map, volume).spare() > 0;
         List<ChunkAddress> strays = new ArrayList<>();
         for (ChunkDescriptor descriptor : page.chunks()) {
             ChunkAddress chunk = descriptor.address();
-            if (isStray(place.disk(), chunk) && isInItsSlot(volume, descriptor)) {
+            if (isStray(place.disk(), chunk) && isInItsSlot(volume, descriptor, canBeRepaired)) {
                 strays.add(new ChunkAddress(place.disk(), volume.id(), volume.epoch(), chunk.extent(), chunk.index()));
             }
         }
@@ -223,8 +225,13 @@ public final class StrayChunks implements RepairStep {
         }
     }
 
-    /** Whether the member that should have a chunk has it, and nothing depends on this one. */
-    private boolean isInItsSlot(Volume volume, ChunkDescriptor descriptor) throws ChunkException {
+    /**
+     * Whether the member that should have a chunk has it, and nothing depends on this one.
+     *
+     * @param canBeRepaired whether enough other members answer to make the slot's chunk again
+     */
+    private boolean isInItsSlot(Volume volume, ChunkDescriptor descriptor, boolean canBeRepaired)
+            throws ChunkException {
         ChunkAddress chunk = descriptor.address();
         if (chunk.index() >= volume.members().size()) {
             return false;
@@ -235,7 +242,7 @@ public final class StrayChunks implements RepairStep {
                         new ChunkException(ChunkError.UNAVAILABLE, "node " + member.node() + " can't be reached"));
         ChunkAddress current =
                 new ChunkAddress(member.disk(), volume.id(), volume.epoch(), chunk.extent(), chunk.index());
-        return store.has(current) && (volume.scheme().losses() > 0 || isReadable(store, current, descriptor.length()));
+        return store.has(current) && (canBeRepaired || isReadable(store, current, descriptor.length()));
     }
 
     private static boolean isReadable(ChunkStore store, ChunkAddress chunk, long length) throws ChunkException {

@@ -9,18 +9,18 @@ import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
-import io.coffer.common.io.OpenMode;
-import io.coffer.common.io.StorageFile;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.dataserver.chunk.LocalChunkStore;
 import io.coffer.dataserver.chunk.OpenStore;
 import io.coffer.dataserver.disk.DiskDirectory;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,20 +40,28 @@ final class StrayChunksTest {
         DiskDirectory.Owner owner = new DiskDirectory.Owner(OpenStore.CLUSTER, OpenStore.NODE, null);
         DiskDirectory.open(other, "disk", owner, 1, new Random(2)).close(); // for an id of its own
         second = OpenStore.on(other);
+        follow(new ProtectionScheme.Replicated(1));
+    }
+
+    /** The second disk has the volume's first slot. The other slots are on disks in these states, which are never asked. */
+    private void follow(ProtectionScheme scheme, Disk.State... others) {
         LocalChunkStore store = new LocalChunkStore(List.of(first.disk, second.disk));
-        Volume volume = new Volume(
-                OpenStore.VOLUME,
-                OpenStore.EPOCH,
-                "replica-1",
-                new ProtectionScheme.Replicated(1),
-                Volume.State.OPEN,
-                List.of(new Member(OpenStore.NODE, second.id())));
+        List<Member> members = new ArrayList<>(List.of(new Member(OpenStore.NODE, second.id())));
+        List<Disk> disks = new ArrayList<>(List.of(
+                new Disk(first.id(), OpenStore.NODE, "/first", Disk.State.HEALTHY, 1, 1),
+                new Disk(second.id(), OpenStore.NODE, "/second", Disk.State.HEALTHY, 1, 1)));
+        NodeId elsewhere = new NodeId(new UUID(1, 1));
+        for (Disk.State state : others) {
+            DiskId disk = new DiskId(new UUID(2, members.size()));
+            members.add(new Member(elsewhere, disk));
+            disks.add(new Disk(disk, elsewhere, "/" + disk, state, 1, 1));
+        }
+        Volume volume =
+                new Volume(OpenStore.VOLUME, OpenStore.EPOCH, scheme.toString(), scheme, Volume.State.OPEN, members);
         ClusterMap map = ClusterMap.of(
                 1,
-                List.of(new Node(OpenStore.NODE, "site/rack/node", "")),
-                List.of(
-                        new Disk(first.id(), OpenStore.NODE, "/first", Disk.State.HEALTHY, 1, 1),
-                        new Disk(second.id(), OpenStore.NODE, "/second", Disk.State.HEALTHY, 1, 1)),
+                List.of(new Node(OpenStore.NODE, "site/rack/node", ""), new Node(elsewhere, "site/rack/other", "")),
+                disks,
                 List.of(volume));
         strays = new StrayChunks(OpenStore.NODE, store, node -> Optional.of(store), () -> map);
     }
@@ -95,26 +103,31 @@ final class StrayChunksTest {
         ChunkAddress last = first.address(1);
         first.put(last, BYTES);
         second.put(second.address(1), BYTES);
-        damage();
+        BitRot.damage(other, BYTES, 0);
         sweep();
         assertThat(first.get(last, BYTES.length)).isEqualTo(BYTES);
     }
 
-    /** Changes the chunk's first byte on the second disk. */
-    private void damage() throws IOException {
-        String start = new String(BYTES, 0, 32, StandardCharsets.ISO_8859_1);
-        int found = 0;
-        for (String segment : other.list("segments")) {
-            try (StorageFile file = other.open("segments/" + segment, OpenMode.READ_WRITE)) {
-                ByteBuffer all = ByteBuffer.allocate((int) file.size());
-                file.readFully(all, 0);
-                int at = new String(all.array(), StandardCharsets.ISO_8859_1).indexOf(start);
-                if (at >= 0) {
-                    file.write(ByteBuffer.wrap(new byte[] {(byte) ~BYTES[0]}), at);
-                    found++;
-                }
-            }
-        }
-        assertThat(found).isEqualTo(1);
+    @Test
+    void aChunkStaysWhereTheOneInItsSlotIsDamagedAndTheOtherMembersAreTooFewToRebuildIt() throws Exception {
+        follow(new ProtectionScheme.ErasureCoded(2, 1), Disk.State.HEALTHY, Disk.State.FAILED);
+        ChunkAddress last = first.address(1);
+        first.put(last, BYTES);
+        second.put(second.address(1), BYTES);
+        BitRot.damage(other, BYTES, 0);
+        sweep();
+        assertThat(first.get(last, BYTES.length)).isEqualTo(BYTES);
+    }
+
+    @Test
+    void aChunkOfACodeGoesOnlyForTheChunkOfTheSameSlot() throws Exception {
+        follow(new ProtectionScheme.ErasureCoded(2, 1), Disk.State.HEALTHY, Disk.State.HEALTHY);
+        first.put(first.address(1), BYTES);
+        second.put(second.address(1), BYTES);
+        first.put(first.address(2), BYTES);
+        second.put(new ChunkAddress(second.id(), OpenStore.VOLUME, OpenStore.EPOCH, OpenStore.extent(2), 1), BYTES);
+        sweep();
+        assertThat(first.store.has(first.address(1))).isFalse();
+        assertThat(first.store.has(first.address(2))).isTrue();
     }
 }
