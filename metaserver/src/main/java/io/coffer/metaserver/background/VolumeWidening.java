@@ -36,9 +36,12 @@ final class VolumeWidening {
 
     /** The volumes as they should be, to be given to UpdateVolume with the epoch that they have. */
     static List<Volume> of(ClusterMap map, ProtectionPolicy configured) {
-        if (!(configured.large() instanceof ProtectionScheme.Replicated wanted)) {
-            return List.of();
-        }
+        ProtectionScheme.Replicated wanted = switch (configured.large()) {
+            case ProtectionScheme.Replicated copies -> copies;
+            // Older objects are not coded. More copies than a store has by itself could fill the disks that the code is
+            // to relieve.
+            case ProtectionScheme.ErasureCoded code -> ProtectionScheme.automaticCopies(code.losses() + 1);
+        };
         Set<VolumeKind> asked = WantedVolumes.kinds(map, List.of(configured));
         VolumeWidening widening = new VolumeWidening(map);
         return map.volumes().values().stream()

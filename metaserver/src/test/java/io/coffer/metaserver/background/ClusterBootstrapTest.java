@@ -218,14 +218,16 @@ final class ClusterBootstrapTest {
     }
 
     @Test
-    void aCodeGetsCodedVolumesAndCopiesAndLeavesOlderVolumesAlone() throws Exception {
+    void aCodeGetsCodedVolumesAndCopiesAndOlderVolumesGetMoreCopies() throws Exception {
         startAndCatchUp(disks(1), "replica-1");
         Map<VolumeId, Volume> old = Map.copyOf(metadata.map().volumes());
         startAndCatchUp(disks(8), "ec-4+2");
-        assertThat(metadata.map().volumes()).containsAllEntriesOf(old);
         assertThat(metadata.map().volumes().values().stream()
                         .collect(Collectors.groupingBy(Volume::policy, Collectors.counting())))
-                .isEqualTo(Map.of("replica-1", 4L, "replica-3", 16L, "ec-4+2", 11L));
+                .isEqualTo(Map.of("replica-2", 4L, "replica-3", 16L, "ec-4+2", 11L));
+        startAndCatchUp(disks(8), "ec-4+2");
+        assertThat(old.keySet().stream().map(metadata.map().volumes()::get).map(Volume::policy))
+                .containsOnly("replica-3");
     }
 
     @Test

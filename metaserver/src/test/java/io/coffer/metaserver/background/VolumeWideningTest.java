@@ -81,6 +81,18 @@ final class VolumeWideningTest {
     }
 
     @Test
+    void aStoreThatChangesToACodeGivesOlderVolumesUpToThreeCopies() {
+        assertThat(widened(volume(current(1)), "ec-4+2"))
+                .extracting(Volume::policy)
+                .containsExactly("replica-2");
+        assertThat(widened(volume(current(2)), "ec-4+2"))
+                .extracting(Volume::policy)
+                .containsExactly("replica-3");
+        assertThat(widened(volume(current(2)), "ec-4+1")).isEmpty();
+        assertThat(widened(volume(current(3)), "ec-2+4")).isEmpty();
+    }
+
+    @Test
     void aVolumeOnTheWayIsNotOneOfThePolicy() {
         assertThat(widened(volume(current(1)), "replica-3"))
                 .extracting(Volume::policy)
