@@ -151,7 +151,9 @@ public final class CofferServer implements AutoCloseable {
             LOG.info(
                     "{}",
                     StoreProtection.describe(
-                            protection.scheme(), config.directories().size()));
+                            protection.scheme(),
+                            config.directories().size(),
+                            ready.map().volumes().values()));
 
             BufferPool buffers = BufferPool.ofTotalBytes(
                     BufferPool.DEFAULT_BUFFER_BYTES, config.memory().buffers().bytes());

@@ -2,6 +2,7 @@ package io.coffer.deploy.server;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -13,8 +14,10 @@ import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 
 /**
  * Decides the scheme of a store of one process, for the buckets that have no policy of their own. The configuration has the last word. Without
@@ -91,15 +94,27 @@ final class StoreProtection {
         }
     }
 
-    /** The line that tells an operator what the store has. */
-    static String describe(ProtectionScheme scheme, int directories) {
+    /** The line that tells an operator what the store has. Volumes from before, or of other policies, may bear fewer losses than the scheme. */
+    static String describe(ProtectionScheme scheme, int directories, Collection<Volume> volumes) {
         String bears = switch (scheme.losses()) {
             case 0 -> "the loss of a disk loses data";
             case 1 -> "no data are lost with any one disk";
             default -> "no data are lost with any " + scheme.losses() + " disks";
         };
-        return "protection: %s on %d %s; %s"
-                .formatted(scheme, directories, directories == 1 ? "directory" : "directories", bears);
+        String weaker = volumes.stream()
+                .map(Volume::scheme)
+                .filter(other -> other.losses() < scheme.losses())
+                .map(ProtectionScheme::toString)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return "protection: %s on %d %s; %s%s"
+                .formatted(
+                        scheme,
+                        directories,
+                        directories == 1 ? "directory" : "directories",
+                        bears,
+                        weaker.isEmpty() ? "" : ", except in the volumes of " + weaker);
     }
 
     private boolean isNoted() {

@@ -4,12 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.time.WallClock;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +52,33 @@ final class StoreProtectionTest {
         assertThat(start("ec-4+2", 5, false)).isEqualTo("ec-4+2");
         assertThat(start("replica-3", 8, false)).isEqualTo("replica-3");
         assertThat(start("", 8, false)).isEqualTo("replica-3");
+    }
+
+    @Test
+    void theLineAtTheStartPromisesNothingForVolumesThatBearLess() {
+        ProtectionScheme code = ProtectionScheme.parse("ec-4+2");
+        String promise = "protection: ec-4+2 on 6 directories; no data are lost with any 2 disks";
+
+        assertThat(StoreProtection.describe(code, 6, volumes("ec-4+2", "replica-3")))
+                .isEqualTo(promise);
+        assertThat(StoreProtection.describe(code, 6, volumes("replica-1", "ec-4+2", "ec-4+1", "replica-1")))
+                .isEqualTo(promise + ", except in the volumes of ec-4+1, replica-1");
+    }
+
+    private static List<Volume> volumes(String... schemes) {
+        NodeId node = new NodeId(new UUID(1, 1));
+        return Stream.of(schemes)
+                .map(ProtectionScheme::parse)
+                .map(scheme -> new Volume(
+                        new VolumeId(1),
+                        1,
+                        scheme.toString(),
+                        scheme,
+                        Volume.State.OPEN,
+                        IntStream.range(0, scheme.width())
+                                .mapToObj(disk -> new Member(node, new DiskId(new UUID(2, disk))))
+                                .toList()))
+                .toList();
     }
 
     @Test
