@@ -13,7 +13,7 @@ import io.coffer.deploy.server.ServerConfig;
 import io.coffer.deploy.server.StartException;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.auth.SecretSealer;
-import io.coffer.gateway.object.MissingChunks;
+import io.coffer.gateway.extent.MissingChunks;
 import io.coffer.gateway.object.ObjectWriter;
 import java.security.SecureRandom;
 import java.util.Optional;

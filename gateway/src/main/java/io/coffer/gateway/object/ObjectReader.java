@@ -13,6 +13,8 @@ import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.extent.ChunkPlaces;
+import io.coffer.gateway.extent.ExtentReader;
 import io.coffer.gateway.http.ResponseSink;
 import io.coffer.gateway.payload.DataKeys;
 import io.coffer.gateway.payload.ObjectBody;

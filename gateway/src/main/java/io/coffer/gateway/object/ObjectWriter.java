@@ -13,6 +13,11 @@ import io.coffer.gateway.client.DegradedWrites;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.extent.ChunkPlaces;
+import io.coffer.gateway.extent.ExtentPlacer;
+import io.coffer.gateway.extent.ExtentReader;
+import io.coffer.gateway.extent.PlacedExtent;
+import io.coffer.gateway.extent.StandInCoder;
 import io.coffer.gateway.payload.BodySealer;
 import io.coffer.gateway.payload.ObjectBody;
 import io.coffer.gateway.payload.SealedLayout;
@@ -113,8 +118,9 @@ public final class ObjectWriter {
         return standIns.sum();
     }
 
-    ExtentPlacer placer() {
-        return placer;
+    /** A coder of stand-ins that shares this writer's memory and what it knows of the members. */
+    public StandInCoder standInCoder(MetadataService metadata) {
+        return new StandInCoder(metadata, placer, reader);
     }
 
     /** The protection policy under which a bucket's bytes are stored. */
@@ -225,12 +231,11 @@ public final class ObjectWriter {
             PlacedExtent open;
             if (sealer == null) {
                 room = Math.min(left, settings.extentLimit());
-                open = new PlacedExtent(placer, reader, placer.policy(policy), owner, room, Seal.NONE);
+                open = new PlacedExtent(placer, reader, policy, owner, room, Seal.NONE);
             } else {
                 room = Math.min(left, sealedRoom);
                 run = sealer.run(room);
-                open = new PlacedExtent(
-                        placer, reader, placer.policy(policy), owner, SealedLayout.sealedLength(room), run.seal());
+                open = new PlacedExtent(placer, reader, policy, owner, SealedLayout.sealedLength(room), run.seal());
             }
             current = open;
             extents.add(open);

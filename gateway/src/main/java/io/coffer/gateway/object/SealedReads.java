@@ -7,6 +7,7 @@ import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.extent.ExtentReader;
 import io.coffer.gateway.payload.DataKeys;
 import io.coffer.gateway.payload.DataSeal;
 import io.coffer.gateway.payload.RunOpener;

@@ -2,6 +2,7 @@ package io.coffer.gateway.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.cluster.Disk;
@@ -13,7 +14,6 @@ import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.erasure.ErasureCode;
 import io.coffer.common.erasure.Striping;
 import io.coffer.common.id.DiskId;
-import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
@@ -32,6 +32,7 @@ import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.gateway.client.DegradedWrites;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.extent.StandInCoder;
 import io.coffer.gateway.object.MemoryChunkStore.Fault;
 import io.coffer.gateway.payload.BodySealer;
 import io.coffer.gateway.payload.ObjectBody;
@@ -42,9 +43,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -308,7 +309,7 @@ class CodedDataTest extends ObjectDataFixture {
         byte[] bytes = bytes(ROW + 5);
         ObjectReply before = standIn(bytes);
         ExtentSlice standIn = waiting().getFirst();
-        StandInCoder coder = new StandInCoder(metadata, reader, codedWriter, () -> random);
+        StandInCoder coder = codedWriter.standInCoder(metadata);
 
         assertThat(coder.code(standIn)).isTrue();
         assertThat(coder.code(standIn)).as("a second gateway").isFalse();
@@ -328,24 +329,31 @@ class CodedDataTest extends ObjectDataFixture {
         standIn(bytes(ROW));
         fail(Fault.COMMIT, 5);
 
-        assertThat(new StandInCoder(metadata, reader, codedWriter, () -> random)
-                        .code(waiting().getFirst()))
+        assertThat(codedWriter.standInCoder(metadata).code(waiting().getFirst()))
                 .isFalse();
         assertThat(waiting()).hasSize(1);
         assertThat(store.chunks()).isEqualTo(3);
     }
 
+    /** Does something while so many uploads wait for their next bytes; they break off afterwards. */
+    private void whileStalled(int uploads, Runnable event) {
+        ObjectBody body = disturbed(new byte[CELL], 65_536, () -> {
+            if (uploads > 1) {
+                whileStalled(uploads - 1, event);
+            } else {
+                event.run();
+            }
+            throw new CancellationException();
+        });
+        assertThatThrownBy(() -> write(body, null)).isInstanceOf(CancellationException.class);
+    }
+
     @Test
     void whenStalledUploadsHoldAllParityOthersAreKeptAsCopies() throws Exception {
-        List<ExtentWriter> stalled = new ArrayList<>();
-        Volume volume = maps.get().volumes().get(CODED_VOLUME);
-        for (Optional<ExtentWriter> next;
-                (next = codedWriter.placer().open(volume, ExtentId.create(1, random), ROW)).isPresent(); ) {
-            stalled.add(next.get());
-        }
-        assertThat(write(bytes(ROW)).getFirst().standsInFor()).isEqualTo(CODED);
+        List<List<ExtentSlice>> written = new ArrayList<>();
+        whileStalled(128, () -> written.add(assertDoesNotThrow(() -> write(bytes(ROW)))));
+        assertThat(written.getFirst().getFirst().standsInFor()).isEqualTo(CODED);
 
-        stalled.getFirst().close();
         assertThat(write(bytes(ROW)).getFirst().volume()).isEqualTo(CODED_VOLUME);
     }
 }

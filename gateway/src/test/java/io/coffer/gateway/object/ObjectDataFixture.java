@@ -32,6 +32,7 @@ import io.coffer.gateway.client.DegradedWrites;
 import io.coffer.gateway.client.MemberHealth;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.extent.ChunkPlaces;
 import io.coffer.gateway.http.ResponseSink;
 import io.coffer.gateway.payload.BodySealer;
 import io.coffer.gateway.payload.DataKeys;

@@ -23,11 +23,11 @@ import io.coffer.gateway.client.DegradedWrites;
 import io.coffer.gateway.client.MemberHealth;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.extent.ChunkPlaces;
+import io.coffer.gateway.extent.StandInCoder;
 import io.coffer.gateway.http.ResponseSink;
-import io.coffer.gateway.object.ChunkPlaces;
 import io.coffer.gateway.object.ObjectReader;
 import io.coffer.gateway.object.ObjectWriter;
-import io.coffer.gateway.object.StandInCoder;
 import io.coffer.gateway.object.StoredBody;
 import io.coffer.gateway.payload.ObjectBody;
 import io.coffer.gateway.s3.operation.S3Response;
@@ -80,7 +80,7 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
                 clock,
                 () -> random,
                 new ObjectWriter.Settings(0, extentLimit, cluster.policy.name()));
-        coder = new StandInCoder(metadata, reader, writer, () -> random);
+        coder = writer.standInCoder(metadata);
         dead = false;
     }
 

@@ -1,4 +1,4 @@
-package io.coffer.gateway.object;
+package io.coffer.gateway.extent;
 
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Reads verified bytes of an extent, whether it is kept as copies or as a code, and follows its volume when members move. Thread-safe. */
-final class ExtentReader {
+public final class ExtentReader {
     private final ChunkPlaces places;
     private final ChunkReads reads;
     private final CopyReader copies;
     private final CodedReader codes;
     private final AtomicLong turns = new AtomicLong();
 
-    ExtentReader(ChunkPlaces places, BufferPool buffers) {
+    public ExtentReader(ChunkPlaces places, BufferPool buffers) {
         this.places = places;
         this.reads = new ChunkReads(places);
         this.copies = new CopyReader(reads, places, buffers);
@@ -35,7 +35,7 @@ final class ExtentReader {
      *
      * @throws RequestException SlowDown when no buffer is free
      */
-    PooledBuffer read(ExtentSlice slice, long offset, int length) throws ChunkException, RequestException {
+    public PooledBuffer read(ExtentSlice slice, long offset, int length) throws ChunkException, RequestException {
         Patience patience = new Patience();
         long position = slice.offset() + offset;
         ClusterMap map = places.maps().get();
@@ -98,17 +98,17 @@ final class ExtentReader {
     }
 
     /** Reads of which another place was asked because the first was slow, since the start. */
-    long hedges() {
+    public long hedges() {
         return copies.hedges() + codes.hedges();
     }
 
     /** Chunks that could not be read, since the start. */
-    long failures() {
+    public long failures() {
         return reads.failures();
     }
 
     /** Bytes of coded extents that were rebuilt from other chunks, since the start. */
-    long rebuiltBytes() {
+    public long rebuiltBytes() {
         return codes.rebuiltBytes();
     }
 }

@@ -1,4 +1,4 @@
-package io.coffer.gateway.object;
+package io.coffer.gateway.extent;
 
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,9 +1,8 @@
-package io.coffer.gateway.object;
+package io.coffer.gateway.extent;
 
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.cluster.Member;
-import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.GroupId;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * the member is behind. A code that loses its write quorum later than that is finished on the members that are left, read back from them, and
  * written elsewhere. Used by one thread.
  */
-final class PlacedExtent implements AutoCloseable {
+public final class PlacedExtent implements AutoCloseable {
     private final ExtentPlacer placer;
     private final ExtentReader reader;
     private final Destination destination;
@@ -41,15 +40,15 @@ final class PlacedExtent implements AutoCloseable {
     private @Nullable ExtentWriter readable;
 
     /**
+     * @param policy the name of its protection policy
      * @param length bytes that are written to it
      * @param seal if they are encrypted; then the last of them are tags
      */
-    PlacedExtent(
-            ExtentPlacer placer, ExtentReader reader, ProtectionPolicy policy, GroupId owner, long length, Seal seal)
+    public PlacedExtent(ExtentPlacer placer, ExtentReader reader, String policy, GroupId owner, long length, Seal seal)
             throws ChunkException, RequestException {
         this.placer = placer;
         this.reader = reader;
-        this.destination = Destination.of(policy, length);
+        this.destination = Destination.of(placer.policy(policy), length);
         this.owner = owner;
         this.length = length;
         this.seal = seal;
@@ -66,7 +65,7 @@ final class PlacedExtent implements AutoCloseable {
     }
 
     /** Appends the buffer's remaining bytes; consumes the buffer. */
-    void write(ByteBuffer data) throws ChunkException, RequestException {
+    public void write(ByteBuffer data) throws ChunkException, RequestException {
         keep(data.duplicate());
         ChunkException failure = null;
         try {
@@ -143,12 +142,12 @@ final class PlacedExtent implements AutoCloseable {
     }
 
     /** Asks for durability; {@link #await} waits for it. */
-    void commit() {
+    public void commit() {
         writer.commit();
     }
 
     /** Returns when the extent counts. */
-    void await() throws ChunkException, RequestException {
+    public void await() throws ChunkException, RequestException {
         while (true) {
             ChunkException failure = null;
             try {
@@ -179,13 +178,13 @@ final class PlacedExtent implements AutoCloseable {
      *
      * @param unused bytes at its end that are nobody's
      */
-    ExtentSlice slice(long unused) {
+    public ExtentSlice slice(long unused) {
         ExtentSlice slice = slice(writer, (seal.isNone() ? length : SealedLayout.openLength(length)) - unused);
         return isStandIn() ? slice.asStandInFor(destination.kind()) : slice;
     }
 
     /** Whether it is kept as copies although it should be coded. */
-    boolean isStandIn() {
+    public boolean isStandIn() {
         return destination.standIn() != null && writer.volume().scheme() instanceof ProtectionScheme.Replicated;
     }
 
@@ -194,7 +193,7 @@ final class PlacedExtent implements AutoCloseable {
     }
 
     /** Deletes what was written in vain. */
-    void discard() {
+    public void discard() {
         writer.discard();
         discardReadable();
     }

@@ -1,4 +1,4 @@
-package io.coffer.gateway.object;
+package io.coffer.gateway.extent;
 
 import io.coffer.common.checksum.BlockChecksums;
 import io.coffer.common.chunk.ChunkError;
@@ -15,8 +15,6 @@ import io.coffer.gateway.error.RequestException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,15 +31,13 @@ public final class StandInCoder {
     private final MetadataService metadata;
     private final ExtentPlacer placer;
     private final ExtentReader reader;
-    private final Supplier<RandomGenerator> random;
+
     private final LongAdder codedBytes = new LongAdder();
 
-    public StandInCoder(
-            MetadataService metadata, ObjectReader reader, ObjectWriter writer, Supplier<RandomGenerator> random) {
+    public StandInCoder(MetadataService metadata, ExtentPlacer placer, ExtentReader reader) {
         this.metadata = metadata;
-        this.placer = writer.placer();
-        this.reader = reader.extents();
-        this.random = random;
+        this.placer = placer;
+        this.reader = reader;
     }
 
     /** Bytes of the stand-ins that were replaced from here, since the start. */
@@ -61,7 +57,7 @@ public final class StandInCoder {
         if (volume.isEmpty()) {
             return false;
         }
-        ExtentId coded = standIn.extent().successor(metadata.births().millis(), random.get());
+        ExtentId coded = placer.successor(standIn.extent());
         try {
             Optional<ExtentWriter> writer = placer.open(volume.get(), coded, standIn.extentLength());
             return writer.isPresent() && code(standIn, writer.get());

@@ -1,4 +1,4 @@
-package io.coffer.gateway.object;
+package io.coffer.gateway.extent;
 
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
@@ -29,7 +29,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /** Opens extents in the volumes that take them, and settles those that a member missed. Thread-safe. */
-final class ExtentPlacer {
+public final class ExtentPlacer {
     /** How many volumes an extent tries before the client is told to come back. */
     static final int MAX_VOLUMES_TRIED = 4;
 
@@ -48,7 +48,8 @@ final class ExtentPlacer {
     private final AtomicLong turns = new AtomicLong();
     private final LongAdder moves = new LongAdder();
 
-    ExtentPlacer(ChunkPlaces places, DegradedWrites degraded, InstantSource clock, Supplier<RandomGenerator> random) {
+    public ExtentPlacer(
+            ChunkPlaces places, DegradedWrites degraded, InstantSource clock, Supplier<RandomGenerator> random) {
         this.places = places;
         this.degraded = degraded;
         this.clock = clock;
@@ -68,7 +69,7 @@ final class ExtentPlacer {
     }
 
     /** Since the start. */
-    long moves() {
+    public long moves() {
         return moves.sum();
     }
 
@@ -192,6 +193,11 @@ final class ExtentPlacer {
         ClusterMap map = places.maps().get();
         return VolumePlacement.choose(
                 map, new VolumePlacement.Request(policy, refused, avoided, wholeOnly), turn, clock.millis());
+    }
+
+    /** A new id for the extent that takes the place of a stand-in. */
+    ExtentId successor(ExtentId standIn) {
+        return standIn.successor(clock.millis(), random.get());
     }
 
     void refreshMap() throws RequestException {

@@ -1,4 +1,4 @@
-package io.coffer.gateway.object;
+package io.coffer.gateway.extent;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Exposure;
