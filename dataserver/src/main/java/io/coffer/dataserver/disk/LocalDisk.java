@@ -302,13 +302,25 @@ public final class LocalDisk implements AutoCloseable {
 
     /**
      * Looks at the space again: a full disk may have room now. When space is tight, open segments that hold more than their member's share of
-     * it are closed, so that {@link #trim} gives their rest to the other members.
+     * it are closed, so that {@link #trim} gives their rest to the other members. A disk whose directory was removed is given up.
      */
     public void checkSpace() throws ChunkException {
+        giveUpIfRemoved();
         space.check(table.freeCount() > 0);
         if (space.isTight()) {
             long share = Limits.SEGMENTS_PER_SHARE * space.segmentBytes(openSegments.count());
             openSegments.closeIf(segment -> segment.size() - segment.tail() > share && canBeTrimmed(segment));
+        }
+    }
+
+    /** Open files go on working after they were deleted, so no read or write would tell that everything is lost when the process ends. */
+    private void giveUpIfRemoved() {
+        try {
+            if (!directory.files().exists(DiskIdentity.FILE_NAME)) {
+                health.failed("its directory was removed, emptied or unmounted");
+            }
+        } catch (IOException e) {
+            LOG.debug("can't tell whether {} is still there", directory.path(), e);
         }
     }
 

@@ -85,6 +85,21 @@ final class LocalDiskTest {
         }
     }
 
+    @Test
+    void aDiskWhoseDirectoryWasEmptiedIsGivenUp() throws Exception {
+        CrashableFileSystem files = new CrashableFileSystem();
+        try (LocalDisk disk = started(files, OPTIONS)) {
+            disk.checkSpace();
+            assertThat(disk.health().isReadable()).isTrue();
+            for (String name : files.list("")) {
+                files.deleteRecursively(name);
+            }
+            disk.checkSpace();
+            assertThat(disk.health().reason()).contains("removed, emptied or unmounted");
+            assertThat(disk.health().isReadable()).isFalse();
+        }
+    }
+
     /** Takes room for records of random members until the disk is full, and returns their bytes. */
     private static long fill(LocalDisk disk, int members) {
         long recordBytes = 68 << 10;
