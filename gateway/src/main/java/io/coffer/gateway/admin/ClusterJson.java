@@ -113,7 +113,9 @@ final class ClusterJson {
     /**
      * The state of the cluster.
      *
-     * @param redundancy {@link Redundancy} of volumes and metadata groups
+     * @param redundancy {@link Redundancy} of volumes and metadata groups; not {@code WHOLE} while stand-ins wait
+     * @param crowdedVolumes those with more members in one failure domain than their rule allows
+     * @param standIns extents that are kept as copies until they can be coded
      * @param notReady why it can't serve; empty when it can
      * @param heldOrphanBytes of chunks that no metadata name, and that stay until an operator decides
      * @param troubledDisks those that aren't healthy, and why
@@ -133,6 +135,8 @@ final class ClusterJson {
             int volumes,
             int openVolumes,
             int degradedVolumes,
+            int crowdedVolumes,
+            long standIns,
             long totalBytes,
             long freeBytes,
             long heldOrphanBytes,

@@ -8,8 +8,10 @@ import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
+import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -193,19 +196,20 @@ final class ClusterOperations {
         List<Disk> now = disks.now(map);
         String notReady = parts.readiness().get().orElse("");
         BackupHealth backup = backups.health();
+        Set<GroupId> silent = metadata.silent(map.groups().keySet());
+        long standIns = RepairOperations.standIns(metadata, map, silent).waiting();
+        Redundancy redundancy = Redundancy.of(
+                map,
+                RepairStatus.of(map),
+                silent,
+                parts.copied().getAsBoolean(),
+                GroupSize.wanted(map, List.of(parts.protections().configured())));
         return new ClusterJson.Status(
                 parts.version(),
                 cluster == null ? "" : cluster.toString(),
                 notReady.isEmpty(),
                 notReady,
-                Redundancy.of(
-                                map,
-                                RepairStatus.of(map),
-                                metadata.silent(map.groups().keySet()),
-                                parts.copied().getAsBoolean(),
-                                GroupSize.wanted(
-                                        map, List.of(parts.protections().configured())))
-                        .name(),
+                (redundancy == Redundancy.WHOLE && standIns > 0 ? Redundancy.DEGRADED : redundancy).name(),
                 (clock.millis() - startedMillis) / 1000,
                 map.nodes().size(),
                 count(map.nodes().values(), node -> node.state() != Node.State.UP),
@@ -215,6 +219,8 @@ final class ClusterOperations {
                 map.volumes().size(),
                 count(map.volumes().values(), volume -> volume.state() == Volume.State.OPEN),
                 count(map.volumes().values(), volume -> isDegraded(map, volume)),
+                Spread.crowdedVolumes(map),
+                standIns,
                 sum(now, Disk::totalBytes),
                 sum(now, Disk::freeBytes),
                 orphans.held().bytes(),

@@ -34,7 +34,7 @@ final class RepairOperations {
         ClusterMap map = metadata.ask(new ClusterQuery.GetClusterMap()).map();
         return RepairJson.of(
                 map,
-                RepairOutlook.of(map, disks(map), standIns(map)),
+                RepairOutlook.of(map, disks(map), standIns(metadata, map, metadata.silent(map.bucketGroups()))),
                 parts.clock().millis());
     }
 
@@ -48,14 +48,19 @@ final class RepairOperations {
         return asked.stream().flatMap(answer -> answer.join().stream()).toList();
     }
 
-    private StandInBacklog standIns(ClusterMap map) throws RefusedException, RequestException {
+    /** Counts the stand-ins. A group that fails to answer counts as silent: an operator needs the status most when something is broken. */
+    static StandInBacklog standIns(MetadataService metadata, ClusterMap map, Set<GroupId> silent)
+            throws RefusedException, RequestException {
         StandInBacklog standIns = StandInBacklog.NONE;
         if (metadata.hasReached(KnownVersions.ERASURE_CODES)) {
-            Set<GroupId> silent = metadata.silent(map.bucketGroups());
             for (GroupId group : map.bucketGroups()) {
-                standIns = silent.contains(group)
-                        ? standIns.plusSilentGroup()
-                        : standIns.plus(metadata.ask(group, new ListStandIns(null, 0)));
+                try {
+                    standIns = silent.contains(group)
+                            ? standIns.plusSilentGroup()
+                            : standIns.plus(metadata.ask(group, new ListStandIns(null, 0)));
+                } catch (RequestException e) {
+                    standIns = standIns.plusSilentGroup();
+                }
             }
         }
         return standIns;

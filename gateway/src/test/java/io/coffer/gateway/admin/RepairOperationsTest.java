@@ -30,6 +30,7 @@ class RepairOperationsTest extends AdminFixture {
             group.tell(GroupId.ONLY_BUCKETS, new RaiseGroupVersion(version));
         }
         assertThat(ok("GET", "/v1/repair", "").get("redundancy").asString()).isEqualTo("WHOLE");
+        assertThat(ok("GET", "/v1/status", "").get("redundancy").asString()).isEqualTo("WHOLE");
 
         Bucket bucket = group.given().bucket("photos", ROOT);
         ExtentSlice standIn = new ExtentSlice(
@@ -49,6 +50,9 @@ class RepairOperationsTest extends AdminFixture {
                         WriteCondition.NONE,
                         bucket.versioning()));
 
+        JsonNode status = ok("GET", "/v1/status", "");
+        assertThat(status.get("redundancy").asString()).isEqualTo("DEGRADED");
+        assertThat(status.get("standIns").asInt()).isOne();
         JsonNode repair = ok("GET", "/v1/repair", "");
         assertThat(repair.get("redundancy").asString()).isEqualTo("DEGRADED");
         assertThat(repair.get("repair").asString()).isEqualTo("HELD_UP");
