@@ -6,7 +6,9 @@ import java.util.regex.Pattern;
 /** The names of protection policies as people type them. Letter case and spaces around a name don't matter. */
 public final class PolicyNames {
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]{0,62}");
-    private static final Pattern LIKE_SCHEME = Pattern.compile("(?s)(ec|replicas?)[-_\\s]*\\d.*");
+
+    /** Names such as {@code ec2-logs} are about Amazon's EC2, and are left to policies and regions. */
+    private static final Pattern LIKE_SCHEME = Pattern.compile("(?s)(?!ec2[-_][a-z])(ec|replicas?)[-_\\s]*\\d.*");
 
     private PolicyNames() {}
 
@@ -39,6 +41,28 @@ public final class PolicyNames {
                     "a policy's name has 1 to 63 letters, digits, hyphens and underscores, and begins with a letter");
         }
         return fold(text);
+    }
+
+    /** Whether a word is a name of four or more characters with one slip: a character more, less or changed, or two neighbours swapped. */
+    public static boolean isMisspelling(String word, String name) {
+        String typed = fold(word);
+        if (name.length() < 4 || typed.equals(name)) {
+            return false;
+        }
+        int shorter = Math.min(typed.length(), name.length());
+        int head = 0;
+        while (head < shorter && typed.charAt(head) == name.charAt(head)) {
+            head++;
+        }
+        int tail = 0;
+        while (head + tail < shorter
+                && typed.charAt(typed.length() - 1 - tail) == name.charAt(name.length() - 1 - tail)) {
+            tail++;
+        }
+        String wrong = typed.substring(head, typed.length() - tail);
+        String right = name.substring(head, name.length() - tail);
+        return (wrong.length() <= 1 && right.length() <= 1)
+                || (wrong.length() == 2 && right.contentEquals(new StringBuilder(wrong).reverse()));
     }
 
     private static String fold(String text) {

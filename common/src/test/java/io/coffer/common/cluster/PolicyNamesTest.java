@@ -41,6 +41,22 @@ final class PolicyNamesTest {
     void aNameThatOnlyBeginsLikeASchemeIsAllowed() {
         assertThat(PolicyNames.ofNewPolicy(" Economy ")).isEqualTo("economy");
         assertThat(PolicyNames.ofNewPolicy("ec-cold")).isEqualTo("ec-cold");
+        assertThat(PolicyNames.ofNewPolicy("ec2-logs")).isEqualTo("ec2-logs");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "archiv, true",
+        "Archives, true",
+        "arhcive, true",
+        "arcive, true",
+        "orchive, true",
+        "archive, false",
+        "arch, false",
+        "eu-west-1, false"
+    })
+    void oneSlipIsAMisspelling(String typed, boolean expected) {
+        assertThat(PolicyNames.isMisspelling(typed, "archive")).isEqualTo(expected);
     }
 
     @ParameterizedTest

@@ -24,7 +24,10 @@ final class ProtectionCommand extends Noun {
             name = "create",
             description = "Define a policy. It never changes afterwards.",
             mixinStandardHelpOptions = true)
-    int create(@Parameters(paramLabel = "NAME") String name, @Mixin PolicyOptions options) throws AdminFailure {
+    int create(
+            @Parameters(paramLabel = "NAME", description = "Letters, digits, hyphens and underscores.") String name,
+            @Mixin PolicyOptions options)
+            throws AdminFailure {
         Map<String, String> fields = options.fields();
         fields.put("name", name);
         try (AdminClient client = admin.client()) {
@@ -47,7 +50,8 @@ final class ProtectionCommand extends Noun {
     }
 
     @Command(name = "show", description = "Show one policy.", mixinStandardHelpOptions = true)
-    int show(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
+    int show(@Parameters(paramLabel = "NAME", description = "A policy, or a scheme such as ec-4+2.") String name)
+            throws AdminFailure {
         try (AdminClient client = admin.client()) {
             admin.print(client.get(PROTECTION, POLICIES, name));
         }
@@ -91,7 +95,8 @@ final class ProtectionCommand extends Noun {
             name = "delete",
             description = "Delete a policy that no bucket and no default names.",
             mixinStandardHelpOptions = true)
-    int delete(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
+    int delete(@Parameters(paramLabel = "NAME", description = "A policy, or a scheme that is listed.") String name)
+            throws AdminFailure {
         return tell("DELETE", PROTECTION, POLICIES, name);
     }
 

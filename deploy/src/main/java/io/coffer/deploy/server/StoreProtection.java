@@ -98,8 +98,8 @@ final class StoreProtection {
     static String describe(ProtectionScheme scheme, int directories, Collection<Volume> volumes) {
         String bears = switch (scheme.losses()) {
             case 0 -> "the loss of a disk loses data";
-            case 1 -> "no data are lost with any one disk";
-            default -> "no data are lost with any " + scheme.losses() + " disks";
+            case 1 -> "it survives the loss of any one disk";
+            default -> "it survives the loss of any " + scheme.losses() + " disks";
         };
         String weaker = volumes.stream()
                 .map(Volume::scheme)

@@ -37,6 +37,15 @@ record AdminRequest(Identity.Signed who, List<String> path, QueryParameters quer
         return value.asString();
     }
 
+    /** Refuses a body that has other fields than these, where a misspelt one would silently get its default. */
+    void allowOnly(List<String> names) throws AdminException {
+        for (String name : object().propertyNames()) {
+            if (!names.contains(name)) {
+                throw AdminException.invalid("there is no field '" + name + "'; there are " + String.join(", ", names));
+            }
+        }
+    }
+
     /** A truth value of the body's object; false when it isn't there. */
     boolean flag(String name) throws AdminException {
         JsonNode value = object().get(name);

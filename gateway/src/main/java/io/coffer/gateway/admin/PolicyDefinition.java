@@ -4,6 +4,7 @@ import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.unit.DataSize;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -19,6 +20,7 @@ final class PolicyDefinition {
 
     /** @param configured the scheme of large objects if the request names none */
     static ProtectionPolicy read(AdminRequest request, String name, String configured) throws AdminException {
+        request.allowOnly(List.of("name", "large", "small", "smallBelow", "across"));
         ProtectionScheme large =
                 field(request, "large", ProtectionScheme::parse).orElseGet(() -> ProtectionScheme.parse(configured));
         ProtectionPolicy standard = ProtectionPolicy.of(large);

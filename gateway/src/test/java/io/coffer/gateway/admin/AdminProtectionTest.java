@@ -77,6 +77,7 @@ final class AdminProtectionTest extends AdminFixture {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             'name':'ec-4+2'                             | 400 | InvalidArgument | could be taken for a scheme
             'name':'a','large':'ec-4+7'                 | 400 | InvalidArgument | 'large': ec-4+7 is not possible
+            'name':'a','larg':'ec-4+2'                  | 400 | InvalidArgument | there is no field 'larg'
             'name':'a','smallBelow':'big'               | 400 | InvalidArgument | 'smallBelow': 'big' is not a size
             'name':'a','smallBelow':'1GiB'              | 400 | InvalidArgument | at most 64 MiB
             'name':'a','across':'room'                  | 400 | InvalidArgument | site, rack, host, node or disk

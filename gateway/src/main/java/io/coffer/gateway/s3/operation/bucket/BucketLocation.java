@@ -4,6 +4,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.PolicyNames;
 import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.gateway.client.Protections;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -51,7 +52,7 @@ record BucketLocation(String region, String policy) {
         } else if (!REGION.matcher(region).matches() || !defaults.isRegion(region)) {
             throw new RequestException(RequestError.INVALID_LOCATION_CONSTRAINT).with("LocationConstraint", constraint);
         }
-        if (colon < 0 && !isPolicy) {
+        if ((colon < 0 && !isPolicy) || constraint.substring(colon + 1).isBlank()) {
             return new BucketLocation(region, "");
         }
         return new BucketLocation(
@@ -63,7 +64,7 @@ record BucketLocation(String region, String policy) {
                                 .with("LocationConstraint", constraint)));
     }
 
-    /** Whether a word without a colon means a policy. A region that the configuration names stays a region. */
+    /** Whether a word without a colon means a policy. A region that the configuration names stays a region, and a misspelt policy is refused. */
     private static boolean isPolicy(String word, NewBuckets.Defaults defaults, Protections protections)
             throws RequestException {
         if (word.isEmpty()
@@ -72,8 +73,39 @@ record BucketLocation(String region, String policy) {
                 || defaults.regions().contains(word)) {
             return false;
         }
-        return PolicyNames.isLikeScheme(word)
-                || protections.currentMap().policy(PolicyNames.normalize(word)).isPresent();
+        if (PolicyNames.isLikeScheme(word)) {
+            return true;
+        }
+        ClusterMap map = protections.currentMap();
+        if (map.policy(PolicyNames.normalize(word)).isPresent()) {
+            return true;
+        }
+        for (String name : map.policies().keySet()) {
+            if (PolicyNames.isMisspelling(word, name)) {
+                throw new RequestException(
+                                RequestError.INVALID_LOCATION_CONSTRAINT,
+                                "There is no protection policy '%s', but there is '%s'. If you mean a region, write '%s:'."
+                                        .formatted(word, name, word))
+                        .with("LocationConstraint", word);
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Refuses a scheme that survives fewer losses than the configured one, unless the operator has it in use. It is asked for all accounts but
+     * the root account.
+     */
+    void requireOffered(Protections protections) throws RequestException {
+        if (PolicyNames.isLikeScheme(policy)
+                && ProtectionScheme.parse(policy).losses()
+                        < ProtectionScheme.parse(protections.configured()).losses()
+                && !protections.currentMap().policies().containsKey(policy)) {
+            throw new RequestException(
+                    RequestError.ACCESS_DENIED,
+                    "%s survives fewer losses than %s, which the store is configured with. Ask the operator to define a policy for it."
+                            .formatted(policy, protections.configured()));
+        }
     }
 
     /** @param unknown makes the error for a text that names no policy */

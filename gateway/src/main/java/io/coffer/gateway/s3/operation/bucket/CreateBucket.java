@@ -94,6 +94,9 @@ public final class CreateBucket implements Operation {
         CreateBucketConfiguration asked = CreateBucketConfiguration.parse(Documents.read(request));
         String constraint = asked.locationConstraint() == null ? "" : asked.locationConstraint();
         BucketLocation location = BucketLocation.of(request.headers(), constraint, unsaid.defaults(), protections);
+        if (!owner.account().root()) {
+            location.requireOffered(protections);
+        }
         BucketSettings settings = locked(request.headers()) ? LOCKED : BucketSettings.UNSET;
         ObjectOwnership ownership = ownership(request, owner);
         AccessControlPolicy list = lists.ofNewBucket(request, owner, ownership);
