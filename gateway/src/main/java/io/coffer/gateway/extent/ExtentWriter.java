@@ -40,6 +40,9 @@ final class ExtentWriter implements AutoCloseable {
     /** The longest an fsync may take before the write counts as failed. */
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(30);
 
+    /** How much longer than enough of the others one member may take: a slow disk is waited for, a node that hangs isn't. */
+    private static final Duration GRACE = Duration.ofSeconds(2);
+
     /** A code has so many members that one of them is often slow, so it waits less long for the last one than copies do. */
     private static final Duration CODED_GRACE = Duration.ofMillis(500);
 
@@ -169,9 +172,7 @@ final class ExtentWriter implements AutoCloseable {
         checksums.get(index).update(bytes.duplicate());
         long begun = System.nanoTime();
         append(index, bytes);
-        if (laggards.waited(index, System.nanoTime() - begun)
-                && writers.get(index) != null
-                && alive() > volume.scheme().writeQuorum()) {
+        if (laggards.waited(index, System.nanoTime() - begun) && writers.get(index) != null && alive() > toGoOn()) {
             fail(index, new ChunkException(ChunkError.OVERLOADED, "it holds up the other members"));
         }
     }
@@ -212,10 +213,11 @@ final class ExtentWriter implements AutoCloseable {
             throw new IllegalStateException("not committed");
         }
         try {
-            int quorum = volume.scheme().writeQuorum();
-            counting.await(quorum, COMMIT_TIMEOUT, encoder == null ? CommitTally.LONGEST_GRACE : CODED_GRACE);
-            if (encoder != null && counting.isHopeless(quorum)) {
-                counting.await(toGoOn(), COMMIT_TIMEOUT, CODED_GRACE);
+            if (encoder == null) {
+                counting.await(volume.scheme().writeQuorum(), COMMIT_TIMEOUT);
+                counting.awaitRest(volume.scheme().writeQuorum(), GRACE);
+            } else {
+                awaitCode(counting);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -228,6 +230,17 @@ final class ExtentWriter implements AutoCloseable {
             }
         }
         require(volume.scheme().writeQuorum());
+    }
+
+    /** Once it can be read, a code need not wait long for its quorum: it can be written elsewhere. Where all are slow, all get more time. */
+    private void awaitCode(CommitTally counting) throws InterruptedException {
+        long begun = System.nanoTime();
+        counting.await(volume.scheme().readQuorum(), COMMIT_TIMEOUT);
+        long twice = 2 * (System.nanoTime() - begun);
+        counting.await(volume.scheme().writeQuorum(), Duration.ofNanos(Math.max(twice, GRACE.toNanos())));
+        counting.awaitRest(
+                volume.scheme().writeQuorum(),
+                Duration.ofNanos(Math.clamp(twice, CODED_GRACE.toNanos(), GRACE.toNanos())));
     }
 
     /** Whether enough members are left for the extent to count. */
@@ -291,6 +304,7 @@ final class ExtentWriter implements AutoCloseable {
         for (int index = 0; index < commits.size(); index++) {
             CompletableFuture<Void> commit = commits.get(index);
             if (commit != null
+                    && !isOverdue(index, commit)
                     && !places.health().avoidDeletes(volume.members().get(index).place())) {
                 awaitEnd(commit, deadline);
                 try {
@@ -300,6 +314,11 @@ final class ExtentWriter implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** A member that was given up as late would keep a deletion waiting just as long. */
+    private boolean isOverdue(int index, CompletableFuture<Void> commit) {
+        return writers.get(index) == null && !commit.isDone();
     }
 
     private static void awaitEnd(CompletableFuture<Void> commit, long deadline) {

@@ -261,6 +261,17 @@ class CodedDataTest extends ObjectDataFixture {
     }
 
     @Test
+    void membersThatNeverCommitAreLeftBehindAndNotAskedAgain() throws Exception {
+        byte[] bytes = bytes(2 * ROW);
+        fail(Fault.COMMIT_HANGS, 0, 1);
+        List<ExtentSlice> slices = write(bytes);
+
+        assertThat(slices.getFirst().standsInFor()).isEqualTo(CODED);
+        assertThat(store.chunks()).isEqualTo(3);
+        assertReads(slices, bytes);
+    }
+
+    @Test
     void aWriteThatLosesThreeMembersLateIsRefused() {
         ObjectBody body = disturbed(bytes(3 * ROW), 2 * ROW, () -> fail(Fault.UNAVAILABLE, 0, 1, 2));
 

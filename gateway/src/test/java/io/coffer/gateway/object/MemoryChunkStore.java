@@ -36,7 +36,9 @@ final class MemoryChunkStore implements ChunkStore {
         COMMIT_STALE,
         READ_CORRUPT,
         UNAVAILABLE,
-        READ_HANGS
+        READ_HANGS,
+        /** A commit is never answered, and a deletion must not be asked of it. */
+        COMMIT_HANGS
     }
 
     private record Place(DiskId disk, ExtentId extent, int index) {}
@@ -98,6 +100,9 @@ final class MemoryChunkStore implements ChunkStore {
 
             @Override
             public CompletableFuture<Void> commit(int[] blockChecksums) {
+                if (faults.getOrDefault(address.disk(), Set.of()).contains(Fault.COMMIT_HANGS)) {
+                    return new CompletableFuture<>();
+                }
                 try {
                     failIf(address.disk(), Fault.COMMIT, ChunkError.DISK_FAILED);
                     failIf(address.disk(), Fault.COMMIT_STALE, ChunkError.STALE_EPOCH);
@@ -138,6 +143,9 @@ final class MemoryChunkStore implements ChunkStore {
 
     @Override
     public boolean delete(ChunkAddress chunk) {
+        if (faults.getOrDefault(chunk.disk(), Set.of()).contains(Fault.COMMIT_HANGS)) {
+            throw new AssertionError("the caller would wait for a disk that hangs");
+        }
         return chunks.remove(place(chunk)) != null;
     }
 
