@@ -1,4 +1,4 @@
-/** Repair: copies what this node should have and lacks from other nodes, and deletes what has moved away. */
+/** Repair: copies or rebuilds from other nodes what this node should have and lacks, and deletes what has moved away. */
 @NullMarked
 package io.coffer.dataserver.repair;
 

@@ -57,7 +57,7 @@ final class StoreProtectionTest {
     @Test
     void theLineAtTheStartPromisesNothingForVolumesThatBearLess() {
         ProtectionScheme code = ProtectionScheme.parse("ec-4+2");
-        String promise = "protection: ec-4+2 on 6 directories; no data are lost with any 2 disks";
+        String promise = "protection: ec-4+2 on 6 directories; it survives the loss of any 2 disks";
 
         assertThat(StoreProtection.describe(code, 6, volumes("ec-4+2", "replica-3")))
                 .isEqualTo(promise);
