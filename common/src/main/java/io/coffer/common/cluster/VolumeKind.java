@@ -18,7 +18,8 @@ public record VolumeKind(ProtectionScheme scheme, @Nullable FailureDomain across
     public static VolumeKind of(Volume volume) {
         int slash = volume.policy().indexOf('/');
         return new VolumeKind(
-                volume.scheme(), slash < 0 ? null : FailureDomain.parse(volume.policy().substring(slash + 1)));
+                volume.scheme(),
+                slash < 0 ? null : FailureDomain.parse(volume.policy().substring(slash + 1)));
     }
 
     /**
