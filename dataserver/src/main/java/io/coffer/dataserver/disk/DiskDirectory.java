@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A directory that is known to be this node's disk, and locked. See docs/formats/disk-identity.md.
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Nothing is written into a directory before it is known to be ours, or empty.
  */
 public final class DiskDirectory implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskDirectory.class);
     private static final String LOCK = "lock";
     private static final int MAX_IDENTITY_BYTES = 4096;
     private static final Set<String> HARMLESS =
@@ -169,7 +172,17 @@ public final class DiskDirectory implements AutoCloseable {
 
     /** Has the disk remember the highest revision that was obeyed; returns whether that is a new one. */
     public boolean storeObeyed() {
-        return obeyed.store();
+        return !isRemoved() && obeyed.store();
+    }
+
+    /** Whether the disk is known to be gone from its path. Nothing may be written there then: the next start would refuse the directory. */
+    boolean isRemoved() {
+        try {
+            return !files.exists(DiskIdentity.FILE_NAME);
+        } catch (IOException e) {
+            LOG.debug("can't tell whether {} is still there", path, e);
+            return false;
+        }
     }
 
     /** Whether the file system under the directory can't be written. */
@@ -180,7 +193,7 @@ public final class DiskDirectory implements AutoCloseable {
     @Override
     public void close() throws IOException {
         if (lock != null) {
-            obeyed.store();
+            storeObeyed();
             lock.close();
         }
     }

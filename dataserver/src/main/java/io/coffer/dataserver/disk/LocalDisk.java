@@ -315,12 +315,8 @@ public final class LocalDisk implements AutoCloseable {
 
     /** Open files go on working after they were deleted, so no read or write would tell that everything is lost when the process ends. */
     private void giveUpIfRemoved() {
-        try {
-            if (!directory.files().exists(DiskIdentity.FILE_NAME)) {
-                health.failed("its directory was removed, emptied or unmounted");
-            }
-        } catch (IOException e) {
-            LOG.debug("can't tell whether {} is still there", directory.path(), e);
+        if (directory.isRemoved()) {
+            health.failed("its directory was removed, emptied or unmounted");
         }
     }
 

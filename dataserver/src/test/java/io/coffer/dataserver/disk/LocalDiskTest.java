@@ -97,7 +97,10 @@ final class LocalDiskTest {
             disk.checkSpace();
             assertThat(disk.health().reason()).contains("removed, emptied or unmounted");
             assertThat(disk.health().isReadable()).isFalse();
+            disk.directory().obey(7);
+            assertThat(disk.directory().storeObeyed()).isFalse();
         }
+        assertThat(files.list("")).as("what the next start finds").isEmpty();
     }
 
     /** Takes room for records of random members until the disk is full, and returns their bytes. */
