@@ -104,6 +104,15 @@ public record ClusterMap(
                         .toList();
     }
 
+    /**
+     * Whether an operator has called a disk lost for good, which takes its path from it. A lost node that drains is no such word: the drain
+     * may have begun before it went away.
+     */
+    public boolean isAbandoned(Member.Place place) {
+        Disk disk = disks.get(place.disk());
+        return disk != null && disk.state() == Disk.State.FAILED && disk.path().isEmpty();
+    }
+
     /** Lists ascend by id, so that equal maps have equal bytes. */
     public ValueMessages.ClusterMap toMessage() {
         ValueMessages.ClusterMap.Builder m =

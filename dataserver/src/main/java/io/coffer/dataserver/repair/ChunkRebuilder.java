@@ -136,7 +136,7 @@ final class ChunkRebuilder {
                 if (outcome.result() == ChunkCopier.Result.ABSENT) {
                     lacking.add(previous);
                 }
-                unanswered |= outcome.result() == ChunkCopier.Result.UNREADABLE;
+                unanswered |= outcome.result() == ChunkCopier.Result.UNREADABLE && !map.isAbandoned(previous.place());
                 return outcome;
             }
 
@@ -207,7 +207,7 @@ final class ChunkRebuilder {
                     if (e.error() == ChunkError.NOT_FOUND) {
                         lacking.add(source);
                     } else {
-                        unanswered = true;
+                        unanswered |= !map.isAbandoned(source.place());
                     }
                     // A bad sector is reported as DISK_FAILED.
                     if (e.error() == ChunkError.CORRUPT || e.error() == ChunkError.DISK_FAILED) {

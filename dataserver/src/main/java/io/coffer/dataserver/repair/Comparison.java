@@ -23,6 +23,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One attempt of a member that is behind to get what it lacks. It fences the other places with the volume's epoch, so that what they list
@@ -32,9 +34,11 @@ import org.jspecify.annotations.Nullable;
  * one that has marked those it missed, and a mark since {@link #marks} refuses what this attempt says in the end. Where no member
  * is current, after a power cut for instance, it goes through all places that are expected to answer. Then it knows everything if nothing
  * is left out, or if the slots it saw, this one included, without those that have lost what they had, are so many that every write quorum
- * has one of them.
+ * has one of them. Places that an operator has abandoned are not left out: nothing will ever come from them.
  */
 final class Comparison {
+    private static final Logger LOG = LoggerFactory.getLogger(Comparison.class);
+
     private static final int PAGE = 1000;
 
     /** Chunks that are copied at a time: most of a short one's time is spent waiting for the network and for syncs. */
@@ -63,6 +67,7 @@ final class Comparison {
     private int inPage;
 
     private final Set<ChunkSource> complete = new HashSet<>();
+    private final Set<ChunkSource> abandoned = new HashSet<>();
     private boolean missing;
 
     /** The last place that couldn't be compared, and why, behind a semicolon; or nothing. */
@@ -155,7 +160,7 @@ final class Comparison {
 
     /** The same, decided anew by what was found, without regard to how. */
     boolean isProven() {
-        return Completeness.isProven(volume, index, new Completeness.Findings(complete, missing, gapsLeft));
+        return Completeness.isProven(volume, index, new Completeness.Findings(complete, abandoned, missing, gapsLeft));
     }
 
     /** Gives up what is under way. */
@@ -204,7 +209,11 @@ final class Comparison {
                 inPage = 0;
             } catch (ChunkException e) {
                 unasked = "; disk " + source.place().disk() + " can't be: " + e.getMessage();
-                missing |= isAwaited(source, e.error());
+                if (map.isAbandoned(source.place())) {
+                    abandoned.add(source);
+                } else {
+                    missing |= isAwaited(source, e.error());
+                }
                 nextSource();
             }
             return 0;
@@ -305,8 +314,17 @@ final class Comparison {
         for (int slot = 0; slot < volume.members().size(); slot++) {
             reliable += isReliable(slot) ? 1 : 0;
         }
-        int meetsEveryQuorum = volume.scheme().width() - volume.scheme().writeQuorum() + 1;
-        return complete.size() == sources.size() || reliable >= meetsEveryQuorum;
+        if (complete.size() == sources.size() || reliable >= volume.scheme().inEveryQuorum()) {
+            return true;
+        }
+        if (complete.size() + abandoned.size() < sources.size()) {
+            return false;
+        }
+        LOG.warn(
+                "member {} of volume {} has all that is left. If only the disks that were called lost had an object, it is gone: coffer admin verify tells",
+                index,
+                volume.id().value());
+        return true;
     }
 
     /** Whether all that a slot ever acknowledged was seen. */

@@ -12,13 +12,14 @@ final class Completeness {
      * What a comparison has found.
      *
      * @param compared places whose whole list was gone through, after they were fenced
+     * @param abandoned places that could not be gone through, and of which an operator has said that they never will be
      * @param missed whether a place that may still answer one day couldn't be gone through
      * @param gaps whether something was listed that can't be read anywhere
      */
-    record Findings(Set<ChunkSource> compared, boolean missed, boolean gaps) {}
+    record Findings(Set<ChunkSource> compared, Set<ChunkSource> abandoned, boolean missed, boolean gaps) {}
 
     /**
-     * One current member is enough: it has every acknowledged extent. Without one, either all places were gone through, or so many slots
+     * One current member is enough: it has every acknowledged extent. Without one, either all places that are left were gone through, or so many slots
      * whose content was seen as a whole that every write quorum has one of them.
      *
      * @param index the member's
@@ -33,8 +34,11 @@ final class Completeness {
         if (findings.missed()) {
             return false;
         }
-        return findings.compared().containsAll(ChunkSource.of(volume, index))
-                || wholeSlots(volume, index, findings.compared()) >= slotsInEveryQuorum(volume);
+        return ChunkSource.of(volume, index).stream()
+                        .allMatch(source -> findings.compared().contains(source)
+                                || findings.abandoned().contains(source))
+                || wholeSlots(volume, index, findings.compared())
+                        >= volume.scheme().inEveryQuorum();
     }
 
     /**
@@ -46,11 +50,7 @@ final class Completeness {
      */
     static boolean isNotOwed(Volume volume, int index, Set<ChunkSource> lacking) {
         return lacking.stream().anyMatch(source -> source.isCurrent(volume))
-                || wholeSlots(volume, index, lacking) >= slotsInEveryQuorum(volume);
-    }
-
-    private static int slotsInEveryQuorum(Volume volume) {
-        return volume.scheme().width() - volume.scheme().writeQuorum() + 1;
+                || wholeSlots(volume, index, lacking) >= volume.scheme().inEveryQuorum();
     }
 
     private static int wholeSlots(Volume volume, int index, Set<ChunkSource> compared) {

@@ -9,6 +9,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -25,6 +26,8 @@ final class CompletenessTest {
                     new Member(new NodeId(new UUID(1, index)), new DiskId(new UUID(2, index))).behindSince(SOME_TIME))
             .toList());
 
+    private final Set<ChunkSource> abandoned = new HashSet<>();
+
     private Volume volume() {
         return new Volume(
                 new VolumeId(1), 5, "replica-3", new ProtectionScheme.Replicated(3), Volume.State.OPEN, members);
@@ -36,7 +39,7 @@ final class CompletenessTest {
                 .mapToObj(index ->
                         new ChunkSource(index, volume.members().get(index).place()))
                 .collect(Collectors.toSet());
-        return Completeness.isProven(volume, 0, new Completeness.Findings(seen, missed, gaps));
+        return Completeness.isProven(volume, 0, new Completeness.Findings(seen, abandoned, missed, gaps));
     }
 
     @Test
@@ -55,6 +58,15 @@ final class CompletenessTest {
         assertThat(isProven(false, false, 1)).as("two of three slots").isTrue();
         assertThat(isProven(true, false, 1)).as("while the third may come back").isFalse();
         assertThat(isProven(false, false)).isFalse();
+    }
+
+    @Test
+    void theLastCopyHasAllThatIsLeftOnceBothOthersAreAbandoned() {
+        abandoned.add(new ChunkSource(1, members.get(1).place()));
+        assertThat(isProven(false, false)).isFalse();
+
+        abandoned.add(new ChunkSource(2, members.get(2).place()));
+        assertThat(isProven(false, false)).isTrue();
     }
 
     @Test

@@ -40,6 +40,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -186,6 +187,37 @@ final class RepairEngineTest {
     }
 
     @Test
+    void theLastOfThreeCopiesIsCopiedAtOnceAndCountsWhenTheOtherDisksAreCalledLost() throws Exception {
+        put(there, 1, 7);
+        List<Member> gone = IntStream.of(1, 2)
+                .mapToObj(i -> new Member(HERE, new DiskId(new UUID(9, i))))
+                .toList();
+        gone.forEach(member -> metadata.given().disk(new Disk(member.disk(), HERE, "/d", Disk.State.FAILED, 1, 1)));
+        Member successor = new Member(
+                HERE, here.id(), Member.BEHIND_FROM_THE_START, gone.getFirst().place(), true);
+        metadata.given()
+                .volume(new Volume(
+                        new VolumeId(1),
+                        OpenStore.EPOCH,
+                        "replica-3",
+                        new ProtectionScheme.Replicated(3),
+                        Volume.State.OPEN,
+                        List.of(
+                                successor,
+                                new Member(THERE, there.id()).behindSince(5),
+                                gone.getLast().behindSince(5))));
+        RepairEngine engine = engine();
+
+        runUntil(engine, () -> engine.done().postponed() > 3);
+        assertIsHere(1, 7);
+        assertThat(caughtUp()).isEmpty();
+
+        gone.forEach(member -> metadata.given().disk(new Disk(member.disk(), HERE, "", Disk.State.FAILED, 1, 1)));
+        runUntil(engine, () -> !caughtUp().isEmpty());
+        assertThat(engine.done().disagreements()).isZero();
+    }
+
+    @Test
     void severalMembersAreBroughtUpAtATime() throws Exception {
         for (int volume = 1; volume <= 4; volume++) {
             put(there, volume, volume);
@@ -294,7 +326,7 @@ final class RepairEngineTest {
         long since = OpenStore.extent(0).birthMillis();
         add(1, mine().behindSince(since), new Member(THERE, there.id()).behindSince(since));
         put(there, 1, 1);
-        metadata.given().disk(new Disk(there.id(), THERE, "", Disk.State.FAILED, 1, 1));
+        metadata.given().disk(new Disk(there.id(), THERE, "/d", Disk.State.FAILED, 1, 1));
         otherIsAway = true;
         RepairEngine engine = engine();
         runUntil(engine, () -> engine.done().postponed() > 0 || !caughtUp().isEmpty());

@@ -142,7 +142,19 @@ final class Replacements {
         int current = DiskChoice.liveCurrent(map, volume);
         int needed = volume.scheme().readQuorum();
         return current >= needed
-                || current >= 1 && volume.members().size() - gone >= needed && member.previous() == null;
+                || member.previous() == null
+                        && (current >= 1 ? volume.members().size() - gone >= needed : isUnprovable(volume));
+    }
+
+    /**
+     * Whether the members that are left can be read, but are too few to prove that they missed no write. None of them will be current until a
+     * disk comes back or is abandoned, and what they have must not go without redundancy for so long.
+     */
+    private boolean isUnprovable(Volume volume) {
+        long left = volume.members().stream()
+                .filter(member -> !DiskChoice.isGone(map, member) && !member.isBehindFromTheStart())
+                .count();
+        return left >= volume.scheme().readQuorum() && left < volume.scheme().inEveryQuorum();
     }
 
     private boolean isAllCurrent(Volume volume) {

@@ -82,6 +82,19 @@ final class ReplacementsTest {
     }
 
     @Test
+    void theLastOfThreeCopiesGetsNewOnesAlthoughItIsBehindAfterARestart() {
+        Topology topology = Topology.racks(5, 5, 1);
+        Volume volume = topology.volume(10, 20, 30);
+        topology.change(volume.id(), 2, member -> member.behindSince(500));
+        topology.set(1, Node.State.LOST);
+        topology.set(2, Node.State.LOST);
+
+        assertThat(plan(topology).moves())
+                .singleElement()
+                .satisfies(move -> assertThat(after(move)).containsExactlyInAnyOrder(30, 40, 50));
+    }
+
+    @Test
     void theMostExposedVolumesComeFirst() {
         Topology topology = Topology.racks(6, 6, 4);
         topology.volume(10, 20, 30);
