@@ -5,6 +5,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.RemovedNode;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.AccountId;
@@ -117,6 +118,12 @@ public final class RandomRecords {
         }
         if (type == AccountId.class) {
             return new AccountId(String.format("%012d", random.nextLong(1_000_000_000_000L)));
+        }
+        if (type == ProtectionScheme.ErasureCoded.class) {
+            // Only these can be written as text; the record itself takes what the disk format can hold.
+            return new ProtectionScheme.ErasureCoded(
+                    random.nextInt(ProtectionScheme.MIN_DATA, ProtectionScheme.MAX_DATA + 1),
+                    random.nextInt(1, ProtectionScheme.MAX_PARITY + 1));
         }
         if (type == ClusterMap.class) {
             return ClusterMap.of(
