@@ -38,6 +38,9 @@ final class CodedReader {
 
     private static final int PATIENCE_FACTOR = 4;
 
+    /** How much longer a member is given when too many reads were late to hedge them all. */
+    private static final Duration UNHEDGED_PATIENCE = Duration.ofSeconds(1);
+
     /** A read in this process can't be overtaken. If it takes longer than this, its disk is read around for a while. */
     private static final Duration SLOW_LOCAL_READ = Duration.ofMillis(500);
 
@@ -182,7 +185,7 @@ final class CodedReader {
                     race.start(copy, ChunkReads.acquire(pool, 1).getFirst());
                     CopyRace.Finish finish = race.await(impatient ? patience() : ChunkReads.READ_TIMEOUT);
                     if (finish == null && impatient && !hedging.tryHedge()) {
-                        finish = race.await(ChunkReads.READ_TIMEOUT);
+                        finish = race.await(UNHEDGED_PATIENCE);
                     }
                     if (finish == null) {
                         late = copy;
