@@ -36,6 +36,15 @@ public interface ChunkStore {
     void read(ChunkAddress chunk, long offset, ByteBuffer target) throws ChunkException;
 
     /**
+     * Reads like {@link #read} from a store in another process, but only if that waits for neither the network nor a disk.
+     *
+     * @return false if it would have to wait, or if anything is wrong; the target's position is then where it was
+     */
+    default boolean readCached(ChunkAddress chunk, long offset, ByteBuffer target) {
+        return false;
+    }
+
+    /**
      * Deletes a chunk; idempotent. Its space comes back later. Works on a full disk.
      *
      * @return whether it was there

@@ -2,6 +2,7 @@ package io.coffer.gateway.extent;
 
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.BuffersExhaustedException;
@@ -9,6 +10,7 @@ import io.coffer.common.io.PooledBuffer;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.placement.ReadOrder;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -42,6 +44,13 @@ final class ChunkReads {
         into.buffer().clear().limit(range.length());
         places.store(copy.place()).read(range.chunk(copy), range.position(), into.buffer());
         into.buffer().flip();
+    }
+
+    /** Fills the target if the place is in another process on this host and has the bytes in the page cache. */
+    boolean readCached(ChunkRange range, ReadOrder.Copy copy, ByteBuffer target) {
+        ChunkStore store =
+                copy.answers() ? places.stores().of(copy.place().node()).orElse(null) : null;
+        return store != null && store.readCached(range.chunk(copy), range.position(), target);
     }
 
     /** Notes a failure, and reports a member that should have the chunk and hasn't. */

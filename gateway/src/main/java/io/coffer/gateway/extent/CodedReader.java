@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -92,6 +93,56 @@ final class CodedReader {
         });
     }
 
+    /** Fills the target if every cell of the range lies in this host's page cache. */
+    boolean readCached(ChunkRange range, List<ReadOrder.Copy> order, long extentLength, ByteBuffer target) {
+        Striping striping = new Striping(extentLength, range.volume().scheme().readQuorum());
+        for (int done = 0; done < range.length(); ) {
+            Striping.Place place = striping.locate(range.position() + done);
+            int length = Math.min(place.left(), range.length() - done);
+            ChunkRange cell = range.part(place.chunkOffset(), length);
+            ByteBuffer part = target.slice(done, length);
+            if (order.stream().noneMatch(copy -> copy.index() == place.index() && reads.readCached(cell, copy, part))) {
+                return false;
+            }
+            done += length;
+        }
+        return true;
+    }
+
+    /** Whether one of the chunks with data has no place that is expected to have it and to answer. */
+    static boolean lacksData(ProtectionScheme.ErasureCoded scheme, List<ReadOrder.Copy> order) {
+        return order.stream()
+                        .filter(copy -> copy.index() < scheme.data() && copy.answers() && copy.complete())
+                        .count()
+                < scheme.data();
+    }
+
+    /**
+     * A buffer for each cell of a full row. It reads as many cells as the row has, however many of them have to be rebuilt.
+     *
+     * @param firstCell of the row, as a range of the extent
+     */
+    List<PooledBuffer> readRow(ChunkRange firstCell, List<ReadOrder.Copy> order)
+            throws ChunkException, RequestException, InterruptedException {
+        ProtectionScheme.ErasureCoded scheme =
+                (ProtectionScheme.ErasureCoded) firstCell.volume().scheme();
+        List<ReadOrder.Copy> dataFirst = order.stream()
+                .sorted(Comparator.comparing(copy -> !copy.answers() || copy.index() >= scheme.data()))
+                .toList();
+        ChunkRange inChunks = firstCell.part(firstCell.position() / scheme.data(), Striping.CELL_BYTES);
+        List<PooledBuffer> row = ChunkReads.acquire(buffers, scheme.data());
+        boolean done = false;
+        try {
+            new Cell(scheme, inChunks, 0, dataFirst).readRow(row);
+            done = true;
+            return row;
+        } finally {
+            if (!done) {
+                row.forEach(PooledBuffer::close);
+            }
+        }
+    }
+
     @FunctionalInterface
     private interface Filler {
         void fill(ByteBuffer target) throws ChunkException, RequestException, InterruptedException;
@@ -157,7 +208,7 @@ final class CodedReader {
                     reads.slow(late, System.nanoTime() - lateSinceNanos);
                 }
             } else if (!copied(readStraight(cells, false), target)) {
-                throw failure != null ? failure : new ChunkException(ChunkError.NOT_FOUND, "too few chunks are left");
+                throw tooFewChunks();
             }
         }
 
@@ -219,35 +270,44 @@ final class CodedReader {
 
         private boolean rebuild(ByteBuffer target) throws RequestException, InterruptedException {
             try (Sources sources = new Sources()) {
+                sources.taken.set(index);
                 if (!sources.gather()) {
                     return false;
                 }
-                int[] indexes = new int[scheme.data()];
-                ByteBuffer[] bytes = new ByteBuffer[scheme.data()];
-                for (int i = 0; i < indexes.length; i++) {
-                    indexes[i] = sources.read.get(i).copy().index();
-                    bytes[i] = sources.read.get(i).buffer().buffer();
-                }
-                ErasureCode.of(scheme).rebuild(indexes, bytes, index, target);
-                rebuiltBytes.add(range.length());
+                sources.fill(index, target);
                 return true;
             }
         }
 
+        /** Fills a buffer with this range of each chunk that has data. */
+        void readRow(List<PooledBuffer> row) throws ChunkException, RequestException, InterruptedException {
+            try (Sources sources = new Sources()) {
+                if (!sources.gather()) {
+                    throw tooFewChunks();
+                }
+                for (int i = 0; i < row.size(); i++) {
+                    sources.fill(i, row.get(i).buffer().limit(range.length()).slice());
+                }
+            }
+        }
+
+        private ChunkException tooFewChunks() {
+            return failure != null ? failure : new ChunkException(ChunkError.NOT_FOUND, "too few chunks are left");
+        }
+
         /** The same range of other chunks, read side by side. Only a read that ended well is a source, and each slot gives at most one. */
         private final class Sources implements AutoCloseable {
-            final List<CopyRace.Finish> read = new ArrayList<>();
+            private final List<CopyRace.Finish> read = new ArrayList<>();
             private final CopyRace race = reads.race(range);
             private final List<ReadOrder.Copy> untried = new ArrayList<>(order);
             private final List<ReadOrder.Copy> running = new ArrayList<>();
             private final Deque<PooledBuffer> free = new ArrayDeque<>();
 
-            /** Slots that are being read, or have been read. */
+            /** Slots that are being read, have been read, or are not to be read. */
             private final BitSet taken = new BitSet();
 
             /** Returns whether there are enough. */
             boolean gather() throws RequestException, InterruptedException {
-                taken.set(index);
                 free.addAll(ChunkReads.acquire(cells, scheme.data()));
                 long begun = System.nanoTime();
                 int wanted = scheme.data();
@@ -271,6 +331,22 @@ final class CodedReader {
                 }
                 running.forEach(overtaken -> reads.slow(overtaken, System.nanoTime() - begun));
                 return true;
+            }
+
+            /** Copies a chunk's range if it is among the sources, and rebuilds it otherwise. */
+            void fill(int wanted, ByteBuffer target) {
+                int[] indexes = new int[scheme.data()];
+                ByteBuffer[] bytes = new ByteBuffer[scheme.data()];
+                for (int i = 0; i < indexes.length; i++) {
+                    indexes[i] = read.get(i).copy().index();
+                    bytes[i] = read.get(i).buffer().buffer().duplicate();
+                    if (indexes[i] == wanted) {
+                        target.put(bytes[i]);
+                        return;
+                    }
+                }
+                ErasureCode.of(scheme).rebuild(indexes, bytes, wanted, target);
+                rebuiltBytes.add(range.length());
             }
 
             private Stream<ReadOrder.Copy> untried() {

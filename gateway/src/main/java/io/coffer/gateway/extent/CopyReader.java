@@ -7,6 +7,7 @@ import io.coffer.common.io.PooledBuffer;
 import io.coffer.gateway.client.Hedging;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.placement.ReadOrder;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,6 +40,16 @@ final class CopyReader {
     PooledBuffer read(ChunkRange range, List<ReadOrder.Copy> order)
             throws ChunkException, RequestException, InterruptedException {
         return order.size() > 1 && order.getFirst().remote() ? race(range, order) : oneByOne(range, order);
+    }
+
+    /** Fills the target from a copy in this host's page cache, if there is one. */
+    boolean readCached(ChunkRange range, List<ReadOrder.Copy> order, ByteBuffer target) {
+        for (ReadOrder.Copy copy : order) {
+            if (reads.readCached(range, copy, target)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private PooledBuffer oneByOne(ChunkRange range, List<ReadOrder.Copy> order)

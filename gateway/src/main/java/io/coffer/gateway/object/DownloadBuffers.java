@@ -27,7 +27,7 @@ final class DownloadBuffers {
     }
 
     /** The most bytes that a download may have on their way to its client when it reads its next piece. */
-    long ahead() {
+    long onTheirWay() {
         int free = pool.free();
         int buffers = free > 3 * kept() ? 2 : free > 2 * kept() ? 1 : 0;
         return (long) buffers * BufferPool.DEFAULT_DATA_BYTES;

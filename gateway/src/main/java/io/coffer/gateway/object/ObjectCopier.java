@@ -98,8 +98,7 @@ public final class ObjectCopier {
 
     private void read(Source source, ObjectReply found, CopyEncryption encryption, BodyDigests digests)
             throws RefusedException, RequestException, IOException {
-        try (ObjectReader.SourceBody body =
-                reader.source(source.bucket(), source.name().key(), found, encryption.keys())) {
+        try (SourceBody body = reader.source(source.bucket(), source.name().key(), found, encryption.keys())) {
             for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
                 digests.update(piece);
             }
@@ -123,8 +122,7 @@ public final class ObjectCopier {
                 digests.update(piece);
             }
         };
-        try (ObjectReader.SourceBody body =
-                reader.source(source.bucket(), source.name().key(), found, encryption.keys())) {
+        try (SourceBody body = reader.source(source.bucket(), source.name().key(), found, encryption.keys())) {
             StoredBody stored =
                     writer.write(target, key, body, watcher, encryption.chosen().sealer());
             if (!check.holds()) {

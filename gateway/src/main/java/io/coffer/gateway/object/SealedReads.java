@@ -1,13 +1,9 @@
 package io.coffer.gateway.object;
 
-import io.coffer.common.chunk.ChunkException;
-import io.coffer.common.io.BufferPool;
-import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.gateway.error.RequestException;
-import io.coffer.gateway.extent.ExtentReader;
 import io.coffer.gateway.payload.DataKeys;
 import io.coffer.gateway.payload.DataSeal;
 import io.coffer.gateway.payload.RunOpener;
@@ -17,25 +13,22 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Opens the sealed runs of one read: of each, the blocks that have bytes of the range, and no others. The tags of a long extent are read
- * before its first block, once. Used by one thread.
- */
+/** Decrypts the sealed runs of one read, and keeps the tags of the slice that it is at. Used by one thread. */
 final class SealedReads {
     private static final int BLOCK = SealedLayout.BLOCK_BYTES;
     private static final int TAG = SealedLayout.TAG_BYTES;
 
-    private final ExtentReader extents;
     private final DataKeys keys;
-    /** Whose are the next two. */
+
+    /** The slice that the next two belong to. */
     private @Nullable ExtentSlice current;
 
     private @Nullable RunOpener opener;
+
     /** From the slice's first block on; null when they come with the blocks. */
     private @Nullable ByteBuffer tags;
 
-    SealedReads(ExtentReader extents, DataKeys keys) {
-        this.extents = extents;
+    SealedReads(DataKeys keys) {
         this.keys = keys;
     }
 
@@ -54,61 +47,43 @@ final class SealedReads {
         return open.slice(run.offset(), run.size());
     }
 
-    /**
-     * As much of a slice as fits into a buffer, from {@code offset} inside the slice.
-     *
-     * @param most bytes
-     */
-    PooledBuffer read(ExtentSlice slice, long offset, int most) throws ChunkException, RequestException, IOException {
-        long length = SealedLayout.openLength(slice.extentLength());
-        long start = slice.offset() + offset;
-        long end = Math.min(
-                Math.min(slice.offset() + slice.length(), start + most),
-                start - start % BufferPool.DEFAULT_DATA_BYTES + BufferPool.DEFAULT_DATA_BYTES);
-        long firstByte = start - start % BLOCK;
-        long lastByte = Math.min(length, Math.ceilDiv(end, BLOCK) * BLOCK);
-        int firstBlock = (int) (firstByte / BLOCK);
-        boolean withTags = lastByte == length
-                && slice.extentLength() - firstByte <= BufferPool.DEFAULT_BUFFER_BYTES
-                && (tags == null || !slice.equals(current));
-        RunOpener open = begin(slice, length, withTags);
-        ExtentSlice whole = whole(slice);
-        PooledBuffer buffer =
-                extents.read(whole, firstByte, (int) ((withTags ? slice.extentLength() : lastByte) - firstByte));
-        boolean done = false;
-        try {
-            ByteBuffer bytes = buffer.buffer();
-            ByteBuffer itsTags = withTags
-                    ? bytes.slice((int) (length - firstByte) + firstBlock * TAG, blocks(firstByte, lastByte) * TAG)
-                    : requireTags()
-                            .slice(
-                                    (firstBlock - (int) (slice.offset() / BLOCK)) * TAG,
-                                    blocks(firstByte, lastByte) * TAG);
-            bytes.limit((int) (lastByte - firstByte));
-            open.open(bytes, firstBlock, itsTags, bytes);
-            bytes.limit((int) (end - firstByte)).position((int) (start - firstByte));
-            done = true;
-            return buffer;
-        } catch (GeneralSecurityException e) {
-            throw new IOException("extent " + slice.extent() + " isn't what was sealed", e);
-        } finally {
-            if (!done) {
-                buffer.close();
-            }
-        }
+    boolean hasTags(ExtentSlice slice) {
+        return tags != null && slice.equals(current);
     }
 
-    private RunOpener begin(ExtentSlice slice, long length, boolean withTags)
-            throws ChunkException, RequestException, IOException {
+    /** Keeps a copy of the tags of a slice. */
+    void keepTags(ExtentSlice slice, ByteBuffer read) throws RequestException, IOException {
+        turnTo(slice);
+        tags = ByteBuffer.allocate(read.remaining()).put(read).flip();
+    }
+
+    /** Decrypts the stored bytes of a piece in place, and leaves just the piece between the buffer's position and limit. */
+    void open(PieceLayout piece, ByteBuffer bytes) throws RequestException, IOException {
+        ExtentSlice slice = piece.stored().of();
+        RunOpener open = turnTo(slice);
+        long from = piece.stored().position();
+        int length = (int) Math.min(piece.stored().length(), SealedLayout.openLength(slice.extentLength()) - from);
+        int firstBlock = (int) (from / BLOCK);
+        int tagBytes = Math.ceilDiv(length, BLOCK) * TAG;
+        ByteBuffer itsTags = tags == null
+                ? bytes.slice(length + firstBlock * TAG, tagBytes)
+                : tags.slice((firstBlock - (int) (slice.offset() / BLOCK)) * TAG, tagBytes);
+        try {
+            open.open(bytes.limit(length), firstBlock, itsTags, bytes);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("extent " + slice.extent() + " isn't what was sealed", e);
+        }
+        int skipped = (int) (piece.start() - from);
+        bytes.limit(skipped + piece.length()).position(skipped);
+    }
+
+    private RunOpener turnTo(ExtentSlice slice) throws RequestException, IOException {
         RunOpener open = opener;
         if (open == null || !slice.equals(current)) {
-            open = opener(slice.seal(), length);
+            open = opener(slice.seal(), SealedLayout.openLength(slice.extentLength()));
             tags = null;
             opener = open;
             current = slice;
-        }
-        if (!withTags && tags == null) {
-            tags = readTags(slice, length);
         }
         return open;
     }
@@ -120,29 +95,5 @@ final class SealedReads {
         } catch (GeneralSecurityException e) {
             throw new IOException("a seal can't be opened", e);
         }
-    }
-
-    private ByteBuffer readTags(ExtentSlice slice, long length) throws ChunkException, RequestException {
-        long first = slice.offset() / BLOCK;
-        int count = (int) (Math.ceilDiv(slice.offset() + slice.length(), BLOCK) - first);
-        try (PooledBuffer read = extents.read(whole(slice), length + first * TAG, count * TAG)) {
-            return ByteBuffer.allocate(count * TAG).put(read.buffer()).flip();
-        }
-    }
-
-    private ByteBuffer requireTags() {
-        if (tags == null) {
-            throw new IllegalStateException("tags were to come with the blocks");
-        }
-        return tags;
-    }
-
-    private static int blocks(long firstByte, long lastByte) {
-        return (int) Math.ceilDiv(lastByte - firstByte, BLOCK);
-    }
-
-    private static ExtentSlice whole(ExtentSlice slice) {
-        return new ExtentSlice(
-                slice.extent(), slice.volume(), slice.owner(), slice.extentLength(), 0, slice.extentLength());
     }
 }

@@ -41,6 +41,11 @@ final class MemoryChunkStore implements ChunkStore {
         COMMIT_HANGS
     }
 
+    @FunctionalInterface
+    interface Hook {
+        void run() throws ChunkException;
+    }
+
     private record Place(DiskId disk, ExtentId extent, int index) {}
 
     final Map<DiskId, Set<Fault>> faults = new ConcurrentHashMap<>();
@@ -58,6 +63,12 @@ final class MemoryChunkStore implements ChunkStore {
 
     /** What reads that hang wait for. */
     final CountDownLatch thaw = new CountDownLatch(1);
+
+    /** Runs at the start of every read, on its thread, and may hold it up or fail it. */
+    volatile Hook beforeRead = () -> {};
+
+    /** The disks whose chunks lie in this host's page cache. */
+    final Set<DiskId> cached = ConcurrentHashMap.newKeySet();
 
     int chunksOn(DiskId disk) {
         return (int) chunks.keySet().stream()
@@ -127,6 +138,7 @@ final class MemoryChunkStore implements ChunkStore {
 
     @Override
     public void read(ChunkAddress chunk, long offset, ByteBuffer target) throws ChunkException {
+        beforeRead.run();
         failIf(chunk.disk(), Fault.READ_CORRUPT, ChunkError.CORRUPT);
         failIf(chunk.disk(), Fault.UNAVAILABLE, ChunkError.UNAVAILABLE);
         boolean hangs = faults.getOrDefault(chunk.disk(), Set.of()).contains(Fault.READ_HANGS);
@@ -139,6 +151,16 @@ final class MemoryChunkStore implements ChunkStore {
         }
         bytesRead.add(target.remaining());
         target.put(bytes, (int) offset, target.remaining());
+    }
+
+    @Override
+    public boolean readCached(ChunkAddress chunk, long offset, ByteBuffer target) {
+        byte[] bytes = cached.contains(chunk.disk()) ? chunks.get(place(chunk)) : null;
+        if (bytes != null) {
+            bytesRead.add(target.remaining());
+            target.put(bytes, (int) offset, target.remaining());
+        }
+        return bytes != null;
     }
 
     @Override

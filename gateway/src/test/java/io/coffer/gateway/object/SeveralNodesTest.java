@@ -35,6 +35,7 @@ import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.extent.ChunkPlaces;
+import io.coffer.gateway.extent.ExtentRange;
 import io.coffer.gateway.extent.ExtentReader;
 import io.coffer.gateway.extent.MissingChunks;
 import io.coffer.gateway.payload.ObjectBody;
@@ -168,7 +169,7 @@ class SeveralNodesTest {
             for (long offset = 0; offset < slice.length(); offset += 100_000) {
                 int length = (int) Math.min(100_000, slice.length() - offset);
                 byte[] read = new byte[length];
-                try (PooledBuffer buffer = reader.read(slice, offset, length)) {
+                try (PooledBuffer buffer = reader.read(new ExtentRange(slice, slice.offset() + offset, length))) {
                     assertThat(buffer.buffer().remaining()).isEqualTo(length);
                     buffer.buffer().get(read);
                 }

@@ -71,18 +71,15 @@ final class LocalReads implements AutoCloseable {
         if (triedAgainNanos - System.nanoTime() > 0) {
             return false;
         }
-        LocatedChunk known;
-        synchronized (places) {
-            known = places.get(chunk);
-        }
+        LocatedChunk known = known(chunk);
         if (known != null) {
-            Result result = read(known, offset, target);
+            Result result = read(open(known.path()), known, offset, target);
             if (result != Result.UNEXPECTED) {
                 return result == Result.DONE;
             }
         }
         LocatedChunk place = locator.locate(chunk);
-        Result result = read(place, offset, target);
+        Result result = read(open(place.path()), place, offset, target);
         synchronized (places) {
             if (result == Result.UNEXPECTED) {
                 places.remove(chunk);
@@ -93,15 +90,26 @@ final class LocalReads implements AutoCloseable {
         return result == Result.DONE;
     }
 
-    private Result read(LocatedChunk place, long offset, ByteBuffer target) {
+    /**
+     * Reads like {@link #read}, but only a chunk whose place is known and whose file is open. It therefore waits neither for the dataserver
+     * nor for a directory on the disk.
+     */
+    boolean readKnown(ChunkAddress chunk, long offset, ByteBuffer target) {
+        LocatedChunk known = known(chunk);
+        return known != null && read(files.ifOpen(known.path()), known, offset, target) == Result.DONE;
+    }
+
+    private @Nullable LocatedChunk known(ChunkAddress chunk) {
+        synchronized (places) {
+            return places.get(chunk);
+        }
+    }
+
+    private Result read(@Nullable StorageFile file, LocatedChunk place, long offset, ByteBuffer target) {
         int start = target.position();
         int wanted = target.remaining();
-        if (offset + wanted > place.length()) {
+        if (file == null || offset + wanted > place.length()) {
             return Result.UNEXPECTED; // the dataserver knows what to say to that
-        }
-        StorageFile file = open(place.path());
-        if (file == null) {
-            return Result.UNEXPECTED;
         }
         Result result;
         try {
@@ -144,8 +152,10 @@ final class LocalReads implements AutoCloseable {
             int blockBytes = (int) Math.min(BlockChecksums.BLOCK_SIZE, place.length() - position + inBlock);
             int wanted = Math.min(blockBytes - inBlock, target.remaining());
             if (wanted == blockBytes) {
+                boolean toTheEnd = position + target.remaining() == place.length();
+                wanted = target.remaining() - (toTheEnd ? 0 : target.remaining() % BlockChecksums.BLOCK_SIZE);
                 target.limit(target.position() + wanted);
-                result = block(file, place, block, target);
+                result = wholeBlocks(file, place, block, target);
                 target.limit(limit);
             } else {
                 result = part(file, place, new Part(block, blockBytes, inBlock, wanted), target);
@@ -156,13 +166,14 @@ final class LocalReads implements AutoCloseable {
         return result;
     }
 
-    /** Fills the target with a whole block and verifies it. */
-    private static Result block(StorageFile file, LocatedChunk place, int block, ByteBuffer target) throws IOException {
+    /** Fills the target with whole blocks in one system call, and verifies them. */
+    private static Result wholeBlocks(StorageFile file, LocatedChunk place, int first, ByteBuffer target)
+            throws IOException {
         ByteBuffer whole = target.duplicate();
-        if (!file.readCached(target, place.offset() + (long) block * BlockChecksums.BLOCK_SIZE)) {
+        if (!file.readCached(target, place.offset() + (long) first * BlockChecksums.BLOCK_SIZE)) {
             return Result.NOT_CACHED;
         }
-        return BlockChecksums.ofBlock(whole) == place.checksums()[block] ? Result.DONE : Result.UNEXPECTED;
+        return BlockChecksums.firstMismatch(whole, place.checksums(), first) < 0 ? Result.DONE : Result.UNEXPECTED;
     }
 
     /** @param from inside the block */
@@ -174,7 +185,7 @@ final class LocalReads implements AutoCloseable {
         try {
             ByteBuffer whole = scratch.internalNioBuffer(0, part.blockBytes());
             ByteBuffer wanted = whole.slice(whole.position() + part.from(), part.wanted());
-            Result result = block(file, place, part.block(), whole);
+            Result result = wholeBlocks(file, place, part.block(), whole);
             if (result == Result.DONE) {
                 target.put(wanted);
             }

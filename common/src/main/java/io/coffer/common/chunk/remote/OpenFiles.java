@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,23 +40,34 @@ final class OpenFiles implements AutoCloseable {
 
     /** @throws IOException if there is no such file, or this process may not read it */
     StorageFile open(String path) throws IOException {
-        List<Open> superfluous = List.of();
-        StorageFile file;
+        StorageFile known = ifOpen(path);
+        if (known != null) {
+            return known;
+        }
+        // Outside the lock, so that a disk that hangs does not hold up the readers of other files.
+        Open fresh = new Open(RealFileSystem.openHere(path));
+        List<Open> superfluous = List.of(fresh);
         synchronized (this) {
-            if (closed) {
-                throw new IOException("closed");
-            }
-            Open known = open.get(path);
-            if (known == null) {
-                known = new Open(RealFileSystem.openHere(path));
-                open.put(path, known);
+            if (!closed && open.putIfAbsent(path, fresh) == null) {
                 superfluous = eldest();
             }
-            known.usedNanos = System.nanoTime();
-            file = known.file;
+            known = ifOpen(path);
         }
         superfluous.forEach(OpenFiles::close);
-        return file;
+        if (known == null) {
+            throw new IOException("closed");
+        }
+        return known;
+    }
+
+    /** The file, or null if it would have to be opened. */
+    synchronized @Nullable StorageFile ifOpen(String path) {
+        Open known = open.get(path);
+        if (known == null) {
+            return null;
+        }
+        known.usedNanos = System.nanoTime();
+        return known.file;
     }
 
     private List<Open> eldest() {

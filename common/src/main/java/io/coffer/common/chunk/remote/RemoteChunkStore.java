@@ -107,6 +107,20 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
         }
     }
 
+    @Override
+    public boolean readCached(ChunkAddress chunk, long offset, ByteBuffer target) {
+        if (!client.options().readsFiles()) {
+            return false;
+        }
+        CallTag tag = CallTag.of("read chunk", peer, chunk, target.remaining());
+        if (!local.readKnown(chunk, offset, target)) {
+            return false; // A span that never ends is not exported; the read that follows has its own.
+        }
+        tag.span().put("coffer.from", "file");
+        tag.span().end();
+        return true;
+    }
+
     private boolean readsFiles(PeerConnection connection) {
         return client.options().readsFiles() && connection.reachesFiles();
     }

@@ -95,6 +95,21 @@ final class LocalReadsTest {
     }
 
     @Test
+    void aChunkIsReadWithoutWaitingOnlyOnceItsPlaceIsKnownAndWhileItIsSound() throws ChunkException, IOException {
+        ByteBuffer target = ByteBuffer.allocateDirect(LENGTH);
+        assertThat(reads.readKnown(CHUNK, 0, target)).isFalse();
+        assertThat(read(0, ByteBuffer.allocateDirect(10))).isTrue();
+
+        assertThat(reads.readKnown(CHUNK, 0, target)).isTrue();
+        assertThat(target.flip()).isEqualTo(ByteBuffer.wrap(content, AT, LENGTH));
+
+        change(AT + LENGTH - 1);
+        assertThat(reads.readKnown(CHUNK, 0, target)).isFalse();
+        assertThat(target.position()).isZero();
+        assertThat(located).hasValue(1);
+    }
+
+    @Test
     void whatWasWrittenOverIsntBelieved() throws ChunkException, IOException {
         assertThat(read(0, ByteBuffer.allocateDirect(10))).isTrue();
         change(GUARD - 1);
