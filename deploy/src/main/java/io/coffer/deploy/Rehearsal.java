@@ -4,6 +4,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.deploy.admin.AdminClient;
 import io.coffer.deploy.admin.AdminFailure;
+import io.coffer.deploy.bench.UsualTraffic;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -18,13 +19,16 @@ import java.util.Optional;
 
 /**
  * A small cluster and a one-process store within this one process, under a little load. A JVM that watches it learns which classes every
- * command uses: {@code deploy/src/main/launcher/train} makes the caches from which all of them start. Never part of a server.
+ * command uses and how the busy methods behave. From that, {@code deploy/src/main/launcher/train} makes the cache from which all commands start.
+ * It is never part of a server.
  */
 final class Rehearsal {
     private static final String ACCESS_KEY = "training-access-key";
     private static final String SECRET_KEY = "training-secret-key-0123456789";
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final long POLL_MILLIS = 100;
+    private static final Duration CLUSTER_TRAFFIC = Duration.ofSeconds(1);
+    private static final Duration STORE_TRAFFIC = Duration.ofSeconds(6);
 
     private final FileSystem directory;
     private final String path;
@@ -66,7 +70,8 @@ final class Rehearsal {
                 "disks: [\"" + path + "/disk\"]\n" + listen("chunks", freePort()));
         int s3 = freePort();
         start("gateway", "gateway-1", tokens.get(2), freePort(), listen("s3", s3));
-        load(s3);
+        bench(s3);
+        UsualTraffic.send("http://127.0.0.1:" + s3, ACCESS_KEY, SECRET_KEY, CLUSTER_TRAFFIC);
         int store = freePort();
         int storeAdmin = freePort();
         serve(
@@ -77,7 +82,7 @@ final class Rehearsal {
                 "127.0.0.1:" + store,
                 "--admin",
                 "127.0.0.1:" + storeAdmin);
-        load(store);
+        UsualTraffic.send("http://127.0.0.1:" + store, ACCESS_KEY, SECRET_KEY, STORE_TRAFFIC);
     }
 
     private static String listen(String what, int port) {
@@ -134,7 +139,7 @@ final class Rehearsal {
         return tokens;
     }
 
-    private static void load(int s3) throws IOException {
+    private static void bench(int s3) throws IOException {
         for (String workload : List.of("mixed", "list")) {
             int exit = Coffer.run(
                     "bench",
@@ -154,7 +159,7 @@ final class Rehearsal {
                     "--warmup",
                     "0s",
                     "--operations",
-                    "100");
+                    "20");
             if (exit != 0) {
                 throw new IOException("the load failed");
             }

@@ -191,9 +191,6 @@ public final class StoreProcess implements AutoCloseable {
         command.add(ProcessHandle.current().info().command().orElse("java"));
         command.addAll(flags("jvm.options"));
         command.addAll(flags("server.options"));
-        if (!javaOptions.contains(CofferCommand.SHORT_LIVED)) {
-            command.addAll(flags("vector.options"));
-        }
         command.addAll(List.of(javaOptions.split(" ")));
         command.add("-Djava.library.path=" + built.resolve("native"));
         command.addAll(List.of("-cp", classes, "io.coffer.deploy.Coffer"));

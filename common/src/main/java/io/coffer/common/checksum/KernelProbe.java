@@ -1,56 +1,65 @@
 package io.coffer.common.checksum;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a vector kernel is used. Until the compiler is done with it, such a kernel is a hundred times slower than
- * plain code; on a processor without the instructions it stays so; and a JVM may run without the module. So it is run on a
- * thread of its own until it is clearly faster than the plain code and gives the same result, or for long enough.
+ * Decides whether a vector kernel is used. Until the JVM's second compiler is done with it, such a kernel is a hundred times slower than plain
+ * code, and on a processor without the instructions it stays so. So a thread of its own runs it until it is clearly faster than the plain code
+ * and gives the same result, or until a number of looks is used up.
+ *
+ * <p>A probe and the compilation take seconds of processor time, so only large work should start one. {@code server.options} has the kernels'
+ * methods compiled early and ahead of all others; a new kernel needs its lines there.
  */
 public final class KernelProbe {
     private static final Logger LOG = LoggerFactory.getLogger(KernelProbe.class);
 
-    /** The compiler takes one or two seconds of CPU; a busy machine just started may give it none for minutes. */
-    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(10);
+    /** A kernel needs a small part of these looks to get compiled. They bound the processor time of one that cannot win. */
+    private static final int MAX_LOOKS = 1500;
 
-    /** As long it looks often; from then on for a twentieth of the time. */
-    private static final Duration EAGER = Duration.ofSeconds(15);
-
-    private static final int PATIENT_PAUSE = 20;
-
-    /** Clearly faster: what timing makes of two equals it doesn't take for a gain. */
+    /** A smaller gain could be an error of the timing. */
     private static final double REQUIRED_GAIN = 1.3;
 
-    /** A round that was interrupted by others looks slow, so the best of some counts. */
+    /** A run that other threads interrupted looks slow, so a gain must show between the best of this many runs of each. */
     private static final int ROUNDS = 9;
 
-    /** Between looks, so that the probe takes no core from those who work. */
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** Between looks. It must stay below 50 ms, after which the JVM drops a method that is not called from its compiler's queue. */
+    private static final long PAUSE_MILLIS = 20;
+
+    /** What a run of a compiled kernel may allocate beyond what the plain code does. One that is not compiled allocates megabytes. */
+    private static final long MAX_EXTRA_HEAP_BYTES = 32 * 1024;
 
     private final String name;
     private final LongSupplier plain;
     private final LongSupplier vector;
-    private final Duration eager;
+    private final Supplier<Optional<String>> prepare;
+    private final int maxLooks;
     private final AtomicBoolean started = new AtomicBoolean();
     private final CountDownLatch decided = new CountDownLatch(1);
     private volatile boolean faster;
 
     /** Both suppliers do the same work on the same data, some 100 microseconds of it, and give the same result. */
     public KernelProbe(String name, LongSupplier plain, LongSupplier vector) {
-        this(name, plain, vector, EAGER);
+        this(name, plain, vector, VectorModule::load, MAX_LOOKS);
     }
 
-    KernelProbe(String name, LongSupplier plain, LongSupplier vector, Duration eager) {
+    /** @param prepare makes vectors available, or returns why they are of no use */
+    KernelProbe(
+            String name, LongSupplier plain, LongSupplier vector, Supplier<Optional<String>> prepare, int maxLooks) {
         this.name = name;
         this.plain = plain;
         this.vector = vector;
-        this.eager = eager;
+        this.prepare = prepare;
+        this.maxLooks = maxLooks;
     }
 
     /** False until decided; the first call starts the probe. */
@@ -61,7 +70,12 @@ public final class KernelProbe {
         return faster;
     }
 
-    void start() {
+    /** The same answer for work that is too small to be worth a probe: it starts none. */
+    public boolean vectorIsKnownToBeFaster() {
+        return faster;
+    }
+
+    private void start() {
         if (!started.get() && started.compareAndSet(false, true)) {
             Thread.ofPlatform().daemon().name("probe-" + name).start(this::run);
         }
@@ -75,7 +89,12 @@ public final class KernelProbe {
 
     private void run() {
         try {
-            decide();
+            Optional<String> obstacle = prepare.get();
+            if (obstacle.isPresent()) {
+                LOG.info("{}: plain code in use, because {}", name, obstacle.get());
+            } else {
+                decide();
+            }
         } catch (LinkageError | RuntimeException e) {
             LOG.info("{}: plain code in use, the vector kernel can't run here: {}", name, e.toString());
         } catch (InterruptedException e) {
@@ -87,29 +106,44 @@ public final class KernelProbe {
 
     private void decide() throws InterruptedException {
         long expected = plain.getAsLong();
-        long start = System.nanoTime();
+        long plainNanos = best(plain);
         double gain = 0;
-        while (System.nanoTime() - start < PATIENCE_NANOS) {
-            long look = System.nanoTime();
-            if (vector.getAsLong() != expected) {
+        for (int look = 0; look < maxLooks; look++) {
+            long start = System.nanoTime();
+            long result = vector.getAsLong();
+            gain = (double) plainNanos / (System.nanoTime() - start);
+            if (result != expected) {
                 LOG.error("{}: the vector kernel computes wrong results on this machine; plain code in use", name);
                 return;
             }
-            gain = (double) best(plain) / best(vector);
-            if (gain >= REQUIRED_GAIN) {
+            // One run after a pause finds the caches cold, so a kernel that comes near is measured properly.
+            if (gain >= REQUIRED_GAIN / 2) {
+                plainNanos = Math.min(plainNanos, best(plain));
+                gain = (double) plainNanos / best(vector);
+            }
+            if (gain >= REQUIRED_GAIN && keepsVectorsInRegisters() && vector.getAsLong() == expected) {
                 faster = true;
-                LOG.info(
-                        "{}: vector kernel in use, {} times as fast as plain code", name, Math.round(gain * 10) / 10.0);
+                LOG.info("{}: vector kernel in use", name);
                 return;
             }
-            long now = System.nanoTime();
-            long pause = now - start < eager.toNanos() ? 0 : PATIENT_PAUSE * (now - look);
-            TimeUnit.NANOSECONDS.sleep(Math.max(PAUSE_NANOS, pause));
+            Thread.sleep(PAUSE_MILLIS);
         }
         LOG.info(
                 "{}: plain code in use, the vector kernel runs at {} of its speed",
                 name,
                 Math.round(gain * 100) / 100.0);
+    }
+
+    /** In a young JVM the plain code is slow too, and can lose even to a kernel that puts every vector on the heap and always will. */
+    private boolean keepsVectorsInRegisters() {
+        return allocatedBy(vector) <= allocatedBy(plain) + MAX_EXTRA_HEAP_BYTES;
+    }
+
+    private static long allocatedBy(LongSupplier work) {
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        long before = threads.getCurrentThreadAllocatedBytes();
+        var _ = work.getAsLong();
+        return threads.getCurrentThreadAllocatedBytes() - before;
     }
 
     private static long best(LongSupplier work) {

@@ -17,13 +17,16 @@ enum Kernel {
 
     private static final int PROBE_BYTES = 8 * 1024;
 
+    /** Shorter cells don't start the probe, so a server that only gets small objects never pays for it. */
+    private static final int LARGE_BYTES = 64 * 1024;
+
     static final KernelProbe PROBE = new KernelProbe("erasure-code", PLAIN.sample(), VECTOR.sample());
 
     /** Sets each target to the sum of the sources times its row of {@code factors}, or adds that sum to it. */
     void multiply(int[][] factors, ByteBuffer[] sources, ByteBuffer[] targets, boolean add) {
         int length = targets[0].remaining();
         int done = 0;
-        if (length >= VectorKernel.STEP_BYTES && areDirect(sources) && areDirect(targets) && usesVectors()) {
+        if (length >= VectorKernel.STEP_BYTES && areDirect(sources) && areDirect(targets) && usesVectors(length)) {
             done = length - length % VectorKernel.STEP_BYTES;
             VectorKernel.multiply(factors, sources, targets, done, add);
         }
@@ -32,11 +35,15 @@ enum Kernel {
         }
     }
 
-    private boolean usesVectors() {
+    void expectMuchData() {
+        var _ = usesVectors(LARGE_BYTES);
+    }
+
+    private boolean usesVectors(int length) {
         return switch (this) {
             case PLAIN -> false;
             case VECTOR -> true;
-            case PROBED -> PROBE.vectorIsFaster();
+            case PROBED -> length >= LARGE_BYTES ? PROBE.vectorIsFaster() : PROBE.vectorIsKnownToBeFaster();
         };
     }
 

@@ -3,11 +3,11 @@ package io.coffer.common.checksum;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class KernelProbeTest {
     private static final Duration LONG = Duration.ofSeconds(60);
@@ -22,34 +22,65 @@ class KernelProbeTest {
         };
     }
 
+    private static KernelProbe probe(LongSupplier plain, LongSupplier vector) {
+        return new KernelProbe("test", plain, vector, Optional::empty, 1000);
+    }
+
     @Test
     void aFasterKernelThatAgreesIsUsed() throws Exception {
-        KernelProbe probe = new KernelProbe("test", work(1_000, 7), work(100, 7));
+        KernelProbe probe = probe(work(1_000, 7), work(100, 7));
         assertThat(probe.awaitDecision(LONG)).isTrue();
         assertThat(probe.vectorIsFaster()).isTrue();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {15, 0})
-    void aKernelThatGetsFasterLaterIsUsedThen(int eagerSeconds) throws Exception {
+    @Test
+    void aKernelThatGetsFasterLaterIsUsedThen() throws Exception {
         AtomicInteger calls = new AtomicInteger();
         LongSupplier slow = work(1_000, 7);
         LongSupplier quick = work(20, 7);
-        KernelProbe probe = new KernelProbe(
-                "test",
-                work(200, 7),
-                () -> (calls.incrementAndGet() < 50 ? slow : quick).getAsLong(),
-                Duration.ofSeconds(eagerSeconds));
+        KernelProbe probe = probe(work(200, 7), () -> (calls.incrementAndGet() < 20 ? slow : quick).getAsLong());
         assertThat(probe.awaitDecision(LONG)).isTrue();
-        assertThat(calls).hasValueGreaterThanOrEqualTo(50);
+        assertThat(calls).hasValueGreaterThanOrEqualTo(20);
+    }
+
+    @Test
+    void aKernelThatCannotWinIsRunOnceALookAndThenGivenUp() throws Exception {
+        AtomicInteger calls = new AtomicInteger();
+        LongSupplier slow = work(20_000, 7);
+        LongSupplier counted = () -> {
+            calls.incrementAndGet();
+            return slow.getAsLong();
+        };
+        KernelProbe probe = new KernelProbe("test", () -> 7, counted, Optional::empty, 3);
+        assertThat(probe.awaitDecision(LONG)).isFalse();
+        assertThat(calls).hasValue(3);
+    }
+
+    @Test
+    void aKernelWhoseVectorsAreOnTheHeapIsNotUsedThoughItIsFaster() throws Exception {
+        AtomicReference<byte[]> heap = new AtomicReference<>();
+        LongSupplier allocating = () -> {
+            heap.set(new byte[100_000]);
+            return 7;
+        };
+        KernelProbe probe = new KernelProbe("test", work(2_000, 7), allocating, Optional::empty, 3);
+        assertThat(probe.awaitDecision(LONG)).isFalse();
+    }
+
+    @Test
+    void noKernelIsRunWhereVectorsAreOfNoUse() throws Exception {
+        AtomicInteger calls = new AtomicInteger();
+        KernelProbe probe = new KernelProbe("test", () -> 1, calls::incrementAndGet, () -> Optional.of("no module"), 3);
+        assertThat(probe.awaitDecision(LONG)).isFalse();
+        assertThat(calls).hasValue(0);
     }
 
     @Test
     void aWrongOrBrokenKernelIsNeverUsed() throws Exception {
-        KernelProbe wrong = new KernelProbe("test", work(100, 7), work(1, 8));
+        KernelProbe wrong = probe(work(100, 7), work(1, 8));
         assertThat(wrong.awaitDecision(LONG)).isFalse();
         assertThat(wrong.vectorIsFaster()).isFalse();
-        KernelProbe broken = new KernelProbe("test", work(100, 7), () -> {
+        KernelProbe broken = probe(work(100, 7), () -> {
             throw new NoClassDefFoundError("jdk/incubator/vector/ByteVector");
         });
         assertThat(broken.awaitDecision(LONG)).isFalse();

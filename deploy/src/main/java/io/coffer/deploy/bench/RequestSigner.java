@@ -53,6 +53,23 @@ final class RequestSigner {
      * @param contentMd5 empty for none; S3 wants it signed where it is sent
      */
     String headers(String method, String path, String query, String payloadSha256, String contentMd5, Instant now) {
+        setTime(now);
+        boolean plain = contentMd5.isEmpty();
+        String names = plain ? SIGNED_HEADERS : "content-md5;" + SIGNED_HEADERS;
+        String canonical =
+                method + '\n' + path + '\n' + query + '\n' + (plain ? "" : "content-md5:" + contentMd5 + '\n')
+                        + "host:" + host + "\nx-amz-content-sha256:" + payloadSha256 + "\nx-amz-date:" + time + "\n\n"
+                        + names + '\n'
+                        + payloadSha256;
+        return "Host: " + host + "\r\nx-amz-content-sha256: " + payloadSha256 + "\r\nx-amz-date: " + time
+                + (plain ? "" : "\r\nContent-MD5: " + contentMd5)
+                + "\r\nAuthorization: AWS4-HMAC-SHA256 Credential=" + credential()
+                + ", SignedHeaders=" + names + ", Signature=" + sign("AWS4-HMAC-SHA256", hash(ascii(canonical)))
+                + "\r\n";
+    }
+
+    /** Sets the time of the signatures that follow, and returns it as {@code x-amz-date} has it. */
+    String setTime(Instant now) {
         if (now.getEpochSecond() != second) {
             second = now.getEpochSecond();
             String before = scope;
@@ -62,19 +79,22 @@ final class RequestSigner {
                 deriveKey();
             }
         }
-        boolean plain = contentMd5.isEmpty();
-        String names = plain ? SIGNED_HEADERS : "content-md5;" + SIGNED_HEADERS;
-        String canonical =
-                method + '\n' + path + '\n' + query + '\n' + (plain ? "" : "content-md5:" + contentMd5 + '\n')
-                        + "host:" + host + "\nx-amz-content-sha256:" + payloadSha256 + "\nx-amz-date:" + time + "\n\n"
-                        + names + '\n'
-                        + payloadSha256;
-        String toSign =
-                "AWS4-HMAC-SHA256\n" + time + '\n' + scope + '\n' + HEX.formatHex(sha256.digest(ascii(canonical)));
-        return "Host: " + host + "\r\nx-amz-content-sha256: " + payloadSha256 + "\r\nx-amz-date: " + time
-                + (plain ? "" : "\r\nContent-MD5: " + contentMd5)
-                + "\r\nAuthorization: AWS4-HMAC-SHA256 Credential=" + credentials.accessKey() + '/' + scope
-                + ", SignedHeaders=" + names + ", Signature=" + HEX.formatHex(mac.doFinal(ascii(toSign))) + "\r\n";
+        return time;
+    }
+
+    /** The access key and the scope, as a request names them. */
+    String credential() {
+        return credentials.accessKey() + '/' + scope;
+    }
+
+    /** The signature of a request or of a chunk; {@code lines} follow the algorithm, the time and the scope in the string to sign. */
+    String sign(String algorithm, String lines) {
+        return HEX.formatHex(mac.doFinal(ascii(algorithm + '\n' + time + '\n' + scope + '\n' + lines)));
+    }
+
+    /** SHA-256 in hexadecimal digits. */
+    String hash(byte[] bytes) {
+        return HEX.formatHex(sha256.digest(bytes));
     }
 
     private void deriveKey() {
@@ -94,7 +114,7 @@ final class RequestSigner {
         }
     }
 
-    private static byte[] ascii(String text) {
+    static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 

@@ -40,6 +40,9 @@ final class StripeEncoder implements AutoCloseable {
         this.striping = new Striping(extentLength, scheme.data());
         this.cells = cells;
         this.parity = cells.stream().map(PooledBuffer::buffer).toArray(ByteBuffer[]::new);
+        if (extentLength >= Striping.CELL_BYTES) {
+            code.expectMuchData();
+        }
     }
 
     /** Consumes the buffer. Behind the extent's last byte it fills the last row with zeros. */

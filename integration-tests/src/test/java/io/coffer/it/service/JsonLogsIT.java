@@ -52,7 +52,7 @@ class JsonLogsIT {
                     .until(() -> store.output().contains("404"));
             store.stop();
             assertThat(store.output().lines())
-                    .filteredOn(line -> !line.startsWith("ready: ") && !line.startsWith("WARNING: Using incubator"))
+                    .filteredOn(line -> !line.startsWith("ready: "))
                     .isNotEmpty()
                     .allMatch(line -> line.startsWith("{\"") && line.endsWith("}"));
         } finally {

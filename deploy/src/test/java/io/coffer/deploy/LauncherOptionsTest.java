@@ -1,0 +1,54 @@
+package io.coffer.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.checksum.KernelProbe;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import jdk.incubator.vector.IntVector;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The JVMs of tests have the vector module from their start. Those of servers don't, so this test starts one with the launcher's flags. */
+class LauncherOptionsTest {
+    @ParameterizedTest
+    @CsvSource({"-Dcoffer.vectors=true, true", "-Dcoffer.vectors=False, false", "-XX:TieredStopAtLevel=1, false"})
+    void aServerLoadsTheVectorModuleWhereItIsOfUse(String flag, boolean used) throws Exception {
+        Process process = new ProcessBuilder(
+                        ProcessHandle.current().info().command().orElseThrow(),
+                        "@src/main/launcher/jvm.options",
+                        "@src/main/launcher/server.options",
+                        flag,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Probing.class.getName())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(output).contains("in use: " + used).doesNotContain("CompileCommand", "WARNING");
+    }
+
+    /** Probes a kernel that wins as soon as it can run at all. */
+    static final class Probing {
+        private Probing() {}
+
+        public static void main(String[] args) throws InterruptedException {
+            KernelProbe probe = new KernelProbe("test", Probing::slowly, () -> Vectors.seven());
+            System.out.println("in use: " + probe.awaitDecision(Duration.ofMinutes(1)));
+        }
+
+        private static long slowly() {
+            LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+            return 7;
+        }
+    }
+
+    private static final class Vectors {
+        static long seven() {
+            return IntVector.broadcast(IntVector.SPECIES_128, 3).add(4).lane(0);
+        }
+    }
+}
