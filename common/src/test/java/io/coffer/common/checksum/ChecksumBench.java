@@ -1,8 +1,6 @@
 package io.coffer.common.checksum;
 
-import io.coffer.common.checksum.Crc64Nvme.Kernel;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +24,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Warmup(iterations = 3, time = 1)
 @Measurement(iterations = 5, time = 1)
 public class ChecksumBench {
-    @Param({"CRC64NVME_PLAIN", "CRC64NVME", "CRC32", "CRC32C", "MD5", "SHA1", "SHA256"})
+    @Param({"CRC64NVME", "CRC32", "CRC32C", "MD5", "SHA1", "SHA256"})
     String algorithm;
 
     @Param({"4096", "65536", "1048576"})
@@ -39,16 +37,14 @@ public class ChecksumBench {
     private Checksummer checksummer;
 
     @Setup
-    public void start() throws InterruptedException {
+    public void start() {
         byte[] random = new byte[bytes];
         new SplittableRandom(1).nextBytes(random);
         data = direct ? ByteBuffer.allocateDirect(bytes).put(random).flip() : ByteBuffer.wrap(random);
         checksummer = switch (algorithm.toUpperCase(Locale.ROOT)) {
-            case "CRC64NVME_PLAIN" -> new Crc64Nvme(Kernel.PLAIN);
             case "MD5" -> Md5.newChecksummer();
             default -> ChecksumAlgorithm.valueOf(algorithm).newChecksummer();
         };
-        Crc64Nvme.PROBE.awaitDecision(Duration.ofSeconds(60));
     }
 
     @Benchmark

@@ -1,14 +1,11 @@
 package io.coffer.common.checksum;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coffer.common.checksum.Crc64Nvme.Kernel;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class Crc64NvmeTest {
     /** As the definition says it: bit by bit. */
@@ -23,13 +20,12 @@ class Crc64NvmeTest {
         return ~register;
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void everyKernelAgreesWithTheDefinition(Kernel kernel) {
+    @Test
+    void agreesWithTheDefinition() {
         SplittableRandom random = new SplittableRandom(9);
-        Crc64Nvme crc = new Crc64Nvme(kernel);
+        Crc64Nvme crc = new Crc64Nvme();
         for (int round = 0; round < 300; round++) {
-            byte[] data = new byte[random.nextInt(1, 20_000)];
+            byte[] data = new byte[random.nextInt(1, round % 2 == 0 ? 20_000 : 200_000)];
             random.nextBytes(data);
             int from = random.nextInt(Math.min(data.length, 100));
             int split = random.nextInt(from, data.length + 1);
@@ -55,23 +51,21 @@ class Crc64NvmeTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void everyBitOfEveryPlaceCounts(Kernel kernel) {
-        int length = 3 * Crc64Folding.BLOCK_BYTES + Crc64Folding.WORTHWHILE_BYTES;
-        Crc64Nvme crc = new Crc64Nvme(kernel);
-        byte[] data = new byte[length];
-        for (int at = 0; at < length; at += 7) {
-            data[at] = (byte) (1 << at % 8);
-            crc.update(data);
-            assertThat(ByteBuffer.wrap(crc.digest()).getLong()).isEqualTo(reference(data, 0, length));
-            data[at] = 0;
-        }
-    }
-
+    /** Long enough for the compiler to replace the loop with vector instructions on the way. */
     @Test
-    void planesThatCantMakeEveryRegisterAreRefused() {
-        assertThatThrownBy(() -> new FoldingMatrix(8, 32, 256).rows()).isInstanceOf(IllegalStateException.class);
-        assertThat(new FoldingMatrix(8, 64, 512).rows()).hasDimensions(8, 8);
+    void foldingAgreesWithTheTablesForEveryLength() {
+        SplittableRandom random = new SplittableRandom(10);
+        byte[] data = new byte[Crc64Folding.WORTHWHILE_BYTES + 2 * Crc64Folding.BLOCK_BYTES];
+        random.nextBytes(data);
+        ByteBuffer bytes = ByteBuffer.wrap(data).order(ByteOrder.LITTLE_ENDIAN);
+        Crc64Folding folding = new Crc64Folding();
+        long register = random.nextLong();
+        long expected = Crc64Slicing.update(register, bytes, 0, Crc64Folding.WORTHWHILE_BYTES);
+        for (int length = Crc64Folding.WORTHWHILE_BYTES; length < data.length; length++) {
+            assertThat(folding.update(register, bytes, 0, length))
+                    .as("%d bytes", length)
+                    .isEqualTo(expected);
+            expected = Crc64Slicing.updateByte(expected, data[length]);
+        }
     }
 }
