@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 public final class Md5 {
     public static final int DIGEST_BYTES = 16;
 
-    private static final Md5Lanes LANES = new Md5Lanes(Md5Lanes.PROBE::vectorIsFaster);
+    private static final Md5Lanes LANES = new Md5Lanes(Md5Lanes.PROBE::vectorIsFaster, HashThreads.forThisMachine());
 
     private Md5() {}
 
@@ -25,15 +25,9 @@ public final class Md5 {
         return LANES.newStream(expectedBytes);
     }
 
-    /** A stream of its own. */
+    /** A short stream, which its owner hashes. */
     static final class Alone implements Md5Stream {
         private final Checksummer checksummer = newChecksummer();
-        private final Runnable onClose;
-        private boolean closed;
-
-        Alone(Runnable onClose) {
-            this.onClose = onClose;
-        }
 
         @Override
         public void update(ByteBuffer data) {
@@ -56,11 +50,6 @@ public final class Md5 {
         }
 
         @Override
-        public void close() {
-            if (!closed) {
-                closed = true;
-                onClose.run();
-            }
-        }
+        public void close() {}
     }
 }

@@ -54,6 +54,7 @@ final class Md5Lanes {
     static final KernelProbe PROBE = new KernelProbe("md5", Md5Lanes::probePlain, new VectorProbe()::run);
 
     private final BooleanSupplier vectorIsFaster;
+    private final HashThreads threads;
     private final AtomicInteger open = new AtomicInteger();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition batchDone = lock.newCondition();
@@ -64,18 +65,20 @@ final class Md5Lanes {
     private long batches;
     private long lanesUsed;
 
-    Md5Lanes(BooleanSupplier vectorIsFaster) {
+    /** @param threads for streams that are too few to fill lanes */
+    Md5Lanes(BooleanSupplier vectorIsFaster, HashThreads threads) {
+        this.threads = threads;
         this.vectorIsFaster = vectorIsFaster;
     }
 
     Md5Stream newStream(long expectedBytes) {
         if (expectedBytes < MIN_OBJECT_BYTES) {
-            return new Md5.Alone(() -> {});
+            return new Md5.Alone();
         }
         int streams = open.incrementAndGet();
         return streams >= LANES_WORTHWHILE && streams <= MAX_STREAMS && vectorIsFaster.getAsBoolean()
                 ? new Md5LaneStream(this)
-                : new Md5.Alone(open::decrementAndGet);
+                : new Md5PipelinedStream(threads, () -> open.get() <= 2 * threads.count(), this::closed);
     }
 
     /** How many lanes a batch had on average. */

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class Md5LanesTest {
     private static final long LARGE = Long.MAX_VALUE;
 
-    private final Md5Lanes lanes = new Md5Lanes(() -> true);
+    private final Md5Lanes lanes = new Md5Lanes(() -> true, HashThreads.forThisMachine());
 
     private static byte[] random(SplittableRandom random, int length) {
         byte[] data = new byte[length];
@@ -35,7 +35,7 @@ class Md5LanesTest {
     private List<Md5Stream> laneStreams(int count) {
         List<Md5Stream> streams = new ArrayList<>();
         for (int i = 0; i < Md5Lanes.LANES_WORTHWHILE - 1; i++) {
-            assertThat(lanes.newStream(LARGE)).isInstanceOf(Md5.Alone.class);
+            assertThat(lanes.newStream(LARGE)).isInstanceOf(Md5PipelinedStream.class);
         }
         for (int i = 0; i < count; i++) {
             Md5Stream stream = lanes.newStream(LARGE);
@@ -130,7 +130,7 @@ class Md5LanesTest {
             }
         }
         assertThat(lanes.averageLanes()).isGreaterThan(1);
-        assertThat(lanes.newStream(LARGE)).isInstanceOf(Md5.Alone.class); // all were closed
+        assertThat(lanes.newStream(LARGE)).isInstanceOf(Md5PipelinedStream.class); // all were closed
     }
 
     private int hashMany(SplittableRandom random) throws Exception {
@@ -183,9 +183,9 @@ class Md5LanesTest {
         assertThat(lanes.newStream(LARGE)).isInstanceOf(Md5LaneStream.class);
         assertThatThrownBy(() -> streams.getFirst().update(new byte[1])).isInstanceOf(IllegalStateException.class);
 
-        Md5Lanes plain = new Md5Lanes(() -> false);
+        Md5Lanes plain = new Md5Lanes(() -> false, HashThreads.forThisMachine());
         for (int i = 0; i < 20; i++) {
-            assertThat(plain.newStream(LARGE)).isInstanceOf(Md5.Alone.class);
+            assertThat(plain.newStream(LARGE)).isInstanceOf(Md5PipelinedStream.class);
         }
     }
 }
