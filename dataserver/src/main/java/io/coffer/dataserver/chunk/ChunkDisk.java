@@ -52,7 +52,7 @@ public final class ChunkDisk implements AutoCloseable {
     private final ChunkMemory memory;
     private final SegmentUses uses = new SegmentUses();
     private final RecentEntries recent = new RecentEntries();
-    private final HotChunks hot = new HotChunks(Limits.MAX_HOT_CHUNKS);
+    private final HotChunks hot = new HotChunks(Limits.MAX_HOT_BYTES);
     private final BusyChunks busy = new BusyChunks();
     private final ChunkCounters counters = new ChunkCounters();
     private final Map<VolumeId, Long> epochs;

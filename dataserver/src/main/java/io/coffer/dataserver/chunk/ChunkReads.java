@@ -8,7 +8,6 @@ import io.coffer.common.io.BuffersExhaustedException;
 import io.coffer.dataserver.disk.DiskHealth;
 import io.coffer.dataserver.format.ChunkEntry;
 import io.coffer.dataserver.format.ChunkKey;
-import io.coffer.dataserver.format.Limits;
 import io.coffer.dataserver.index.ChunkIndex;
 import io.coffer.dataserver.index.IndexException;
 import java.io.IOException;
@@ -188,7 +187,7 @@ final class ChunkReads {
 
     private void keepTable(ChunkKey key, HotChunks.Hot located, int @Nullable [] table, long stamp) {
         ChunkEntry entry = located.entry();
-        if (entry.needsTable() && located.table() == null && entry.blocks() <= Limits.MAX_HOT_BLOCKS) {
+        if (entry.needsTable() && located.table() == null) {
             hot.put(key, new HotChunks.Hot(entry, table), stamp);
         }
     }

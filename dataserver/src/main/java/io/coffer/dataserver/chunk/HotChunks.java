@@ -3,7 +3,6 @@ package io.coffer.dataserver.chunk;
 import io.coffer.dataserver.format.ChunkEntry;
 import io.coffer.dataserver.format.ChunkKey;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,31 +14,51 @@ import org.jspecify.annotations.Nullable;
 final class HotChunks {
     private static final int STRIPES = 16;
 
+    /** About what an entry takes without its table, key and map node included. */
+    private static final int ENTRY_BYTES = 256;
+
     private final Stripe[] stripes = new Stripe[STRIPES];
 
-    HotChunks(int maxEntries) {
+    /** @param maxBytes about how much memory all entries may take, with their tables */
+    HotChunks(long maxBytes) {
         for (int i = 0; i < STRIPES; i++) {
-            stripes[i] = new Stripe(Math.max(1, maxEntries / STRIPES));
+            stripes[i] = new Stripe(maxBytes / STRIPES);
         }
     }
 
     /** @param table the checksums of all blocks, if they were read already */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Hot(ChunkEntry entry, int @Nullable [] table) {}
+    record Hot(ChunkEntry entry, int @Nullable [] table) {
+        private int bytes() {
+            return ENTRY_BYTES + (table == null ? 0 : table.length * Integer.BYTES);
+        }
+    }
 
+    /** Guarded by itself. */
     private static final class Stripe {
-        /** Guarded by this, as is the stamp. */
-        private final LinkedHashMap<ChunkKey, Hot> entries;
+        /** The one that was used longest ago comes first. */
+        private final LinkedHashMap<ChunkKey, Hot> entries = new LinkedHashMap<>(16, 0.75f, true);
 
+        private final long maxBytes;
+        private long bytes;
         private long stamp;
 
-        Stripe(int max) {
-            entries = new LinkedHashMap<>(16, 0.75f, true) {
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<ChunkKey, Hot> eldest) {
-                    return size() > max;
-                }
-            };
+        Stripe(long maxBytes) {
+            this.maxBytes = maxBytes;
+        }
+
+        void put(ChunkKey key, Hot hot) {
+            remove(key);
+            entries.put(key, hot);
+            bytes += hot.bytes();
+            while (bytes > maxBytes) {
+                remove(entries.firstEntry().getKey());
+            }
+        }
+
+        void remove(ChunkKey key) {
+            Hot removed = entries.remove(key);
+            bytes -= removed == null ? 0 : removed.bytes();
         }
     }
 
@@ -68,7 +87,7 @@ final class HotChunks {
         Stripe stripe = stripe(key);
         synchronized (stripe) {
             if (stripe.stamp == stampBeforeLookup) {
-                stripe.entries.put(key, hot);
+                stripe.put(key, hot);
             }
         }
     }
@@ -77,7 +96,7 @@ final class HotChunks {
         Stripe stripe = stripe(key);
         synchronized (stripe) {
             stripe.stamp++;
-            stripe.entries.remove(key);
+            stripe.remove(key);
         }
     }
 }

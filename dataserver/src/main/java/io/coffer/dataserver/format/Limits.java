@@ -76,11 +76,8 @@ public final class Limits {
     /** And after so many changes. */
     public static final int INDEX_FLUSH_CHANGES = 64 * 1024;
 
-    /** Entries of recently read chunks kept per disk. */
-    public static final int MAX_HOT_CHUNKS = 16 * 1024;
-
-    /** Of these, entries with more than this many block checksums keep none (they are read with the chunk). */
-    public static final int MAX_HOT_BLOCKS = 64;
+    /** Memory per disk for the entries and block checksums of recently read chunks: 16,000 short chunks, or 60 GB of long ones. */
+    public static final long MAX_HOT_BYTES = 4L << 20;
 
     /** Commits of one disk made durable with one sync. */
     public static final int MAX_COMMIT_GROUP = 4096;
