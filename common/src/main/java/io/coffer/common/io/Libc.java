@@ -35,6 +35,7 @@ final class Libc {
 
     private static final int RWF_NOWAIT = 8;
     private static final int SEEK_END = 2;
+    private static final int F_DUPFD_CLOEXEC = 1030;
     private static final int LOCK_EX = 2;
     private static final int LOCK_NB = 4;
     private static final int OWNER_READ_WRITE = 0b110_000_000;
@@ -82,6 +83,7 @@ final class Libc {
     private final MethodHandle fallocate;
     private final MethodHandle lseek;
     private final MethodHandle flock;
+    private final MethodHandle fcntl;
 
     private Libc(Linker linker) {
         ValueLayout i = ValueLayout.JAVA_INT;
@@ -101,6 +103,7 @@ final class Libc {
         fallocate = bind(linker, "fallocate", FunctionDescriptor.of(i, i, i, l, l));
         lseek = bind(linker, "lseek", FunctionDescriptor.of(l, i, l, i));
         flock = bind(linker, "flock", FunctionDescriptor.of(i, i, i));
+        fcntl = bind(linker, "fcntl", FunctionDescriptor.of(i, i, i, i), variadic);
     }
 
     /** Empty where the system isn't 64-bit Linux, or native access is denied to us. */
@@ -161,6 +164,20 @@ final class Libc {
         if (result < 0 && errno(state) != EINTR) {
             throw failure("close", path, errno(state));
         }
+    }
+
+    int duplicate(int fd) throws IOException {
+        MemorySegment state = STATE.get();
+        int second;
+        try {
+            second = (int) fcntl.invokeExact(state, fd, F_DUPFD_CLOEXEC, 0);
+        } catch (Throwable t) {
+            throw unexpected(t);
+        }
+        if (second < 0) {
+            throw failure("duplicate", "descriptor " + fd, errno(state));
+        }
+        return second;
     }
 
     /** The number of bytes read, 0 at the end of the file. */

@@ -29,6 +29,9 @@ final class ConnectionOutput {
     private final ServerContext context;
     private final OutboundProgress progress;
 
+    /** Opened with the first long answer. */
+    private volatile @Nullable DirectWrites direct;
+
     ConnectionOutput(ChannelHandlerContext netty, ServerContext context) {
         this.netty = netty;
         this.context = context;
@@ -50,6 +53,9 @@ final class ConnectionOutput {
         }
         // Up to here that is also cheaper than giving the kernel two buffers, of head and body.
         boolean copy = bytes <= ResponseSink.COPIED_BYTES;
+        if (!copy && direct == null) {
+            direct = DirectWrites.open(netty.channel(), this::count);
+        }
         ByteBuf first = null;
         if (head != null) {
             first = head(head, close, minorVersion, copy ? bytes : 0);
@@ -100,9 +106,22 @@ final class ConnectionOutput {
     }
 
     private ChannelFuture write(ByteBuf bytes) {
-        progress.add(bytes.readableBytes());
-        context.counters().sent.add(bytes.readableBytes());
+        count(bytes.readableBytes());
         return netty.write(bytes);
+    }
+
+    private void count(int bytes) {
+        progress.add(bytes);
+        context.counters().sent.add(bytes);
+    }
+
+    /**
+     * The way to the socket for a request's thread, or null if the event loop is to send. While there is an event loop for each request, they
+     * are faster together: one sends while the other reads. Any thread may ask.
+     */
+    @Nullable
+    DirectWrites direct() {
+        return context.counters().requests.get() > context.eventLoops() ? direct : null;
     }
 
     /** Whether something hasn't been taken by the network yet. */

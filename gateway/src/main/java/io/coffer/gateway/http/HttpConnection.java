@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One client's connection: requests and their answers strictly one after the other. Everything runs on the connection's event
- * loop, except {@link #execute}, {@link #context} and what {@link InboundBody.Source} asks for.
+ * loop, except {@link #execute}, {@link #context}, {@link #direct} and what {@link InboundBody.Source} asks for.
  *
  * <p>Invariants: at most one exchange at a time; the next head is parsed only when the exchange is over, its body off the wire,
  * and the client has taken enough of the answers; nothing is received that there is no allowance for.
@@ -83,6 +83,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
 
     ServerContext context() {
         return context;
+    }
+
+    @Nullable
+    DirectWrites direct() {
+        return output().direct();
     }
 
     /** Runs a task on the event loop; false if that has ended. */

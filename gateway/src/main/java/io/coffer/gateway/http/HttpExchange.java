@@ -189,6 +189,12 @@ final class HttpExchange implements Exchange, Runnable {
         }
     }
 
+    /** The way to the socket past the event loop, or null if there is none. */
+    @Nullable
+    DirectWrites direct() {
+        return connection.direct();
+    }
+
     /** Closes the connection, so that the client can't take a part for the whole. */
     void abort() {
         connection.execute(connection::abort);

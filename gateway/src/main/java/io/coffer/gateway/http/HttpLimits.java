@@ -15,7 +15,7 @@ public record HttpLimits(int maxConnections, Duration idle, Head head, Body body
             Duration.ofSeconds(75),
             new Head(16 * 1024, 32 * 1024, 200, Duration.ofSeconds(20)),
             new Body(
-                    256 * 1024,
+                    1024 * 1024,
                     64L << 20,
                     Duration.ofSeconds(30),
                     1024,

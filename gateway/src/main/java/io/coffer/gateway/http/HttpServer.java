@@ -143,7 +143,8 @@ public final class HttpServer implements AutoCloseable {
                 new RequestStarts(requests),
                 new HttpCounters(),
                 new InboundBudget(settings.limits().body()),
-                new DateHeader(clock));
+                new DateHeader(clock),
+                loops.threads());
         this.proxies = settings.proxies();
         this.tls = settings.tls().isPresent()
                 ? new ServerTls(settings.name(), settings.tls().get(), clock)

@@ -11,6 +11,9 @@ final class InboundBudget {
     /** Enough to make progress; two buffers of a socket read. */
     private static final int MIN_ALLOWANCE_BYTES = 16 * 1024;
 
+    /** Only this part of the memory is shared out: a body may exceed its allowance by one read, and keeps what it has when its share shrinks. */
+    private static final int SHARED_PART = 4;
+
     private final HttpLimits.Body limits;
     private final AtomicLong held = new AtomicLong();
     private final AtomicInteger bodies = new AtomicInteger();
@@ -41,7 +44,7 @@ final class InboundBudget {
 
     /** How much one body may hold now. */
     int allowance() {
-        long share = limits.bytesTotal() / Math.max(1, bodies.get());
+        long share = limits.bytesTotal() / SHARED_PART / Math.max(1, bodies.get());
         return Math.clamp(share, MIN_ALLOWANCE_BYTES, limits.bytesPerConnection());
     }
 

@@ -1,12 +1,13 @@
 package io.coffer.gateway.http;
 
 import io.netty.channel.ChannelOutboundBuffer;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Finds clients that take their answers slower than the least rate: those to be cut when memory is short. */
 final class OutboundProgress {
     private final HttpLimits.Response limits;
     private final double minBytesPerWindow;
-    private long added;
+    private final AtomicLong added = new AtomicLong();
     private long windowStartNanos;
     private long deliveredAtStart;
     private boolean slow;
@@ -17,17 +18,17 @@ final class OutboundProgress {
         this.minBytesPerWindow = limits.minBytesPerSecond() * limits.window().toNanos() / 1e9;
     }
 
-    /** So many bytes more are to be sent. */
+    /** So many bytes more are to be sent, or were sent past the event loop. Any thread may call it. */
     void add(int bytes) {
-        added += bytes;
+        added.addAndGet(bytes);
     }
 
     /** Whether something was left to send for the whole of the last window, and less than the least was taken. */
     boolean tooSlow(long nowNanos, ChannelOutboundBuffer out) {
         if (out.isEmpty()) {
-            restart(nowNanos, added, false);
+            restart(nowNanos, added.get(), false);
         } else if (nowNanos - windowStartNanos >= limits.window().toNanos()) {
-            long delivered = added - (out.totalPendingWriteBytes() - out.currentProgress());
+            long delivered = added.get() - (out.totalPendingWriteBytes() - out.currentProgress());
             restart(nowNanos, delivered, delivered - deliveredAtStart < minBytesPerWindow);
         }
         return slow;

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * A response's body on its way from the handler's thread to the event loop. The head waits for the first bytes. At most
  * {@code bytesPerConnection} are handed over before the network has taken them; then the writer waits, until the client takes
  * more or the event loop closes the connection because it doesn't.
+ *
+ * <p>After the first piece, long ones go from the handler's thread to the socket as far as it takes them: see {@link DirectWrites}.
  */
 final class OutboundSink implements ResponseSink {
     /** Small writes are put together up to this. */
@@ -35,6 +37,9 @@ final class OutboundSink implements ResponseSink {
     private int batchBytes;
     private long written;
     private boolean finished;
+
+    /** Whether bytes of the body were handed over. Once none of them is in flight, the head and all earlier answers have been sent too. */
+    private boolean bodyBegun;
 
     // Shared with the event loop.
     private final AtomicLong inFlight = new AtomicLong();
@@ -66,7 +71,7 @@ final class OutboundSink implements ResponseSink {
         boolean taken = false;
         try {
             int bytes = buffer.buffer().remaining();
-            if (admit(bytes)) {
+            if (admit(bytes) && !sendDirectly(buffer.buffer())) {
                 if (batchBytes > 0 && bytes <= COPIED_BYTES && batchBytes + bytes > COPIED_BYTES) {
                     submit(false); // by itself it is copied
                 }
@@ -79,6 +84,31 @@ final class OutboundSink implements ResponseSink {
                 buffer.close();
             }
         }
+    }
+
+    /**
+     * Writes a long piece to the socket from this thread, once the event loop has sent all that it was given. What the socket does not take
+     * at once remains in the buffer, for the event loop.
+     *
+     * @return whether all of it was sent
+     */
+    private boolean sendDirectly(ByteBuffer bytes) throws IOException {
+        DirectWrites direct = direct();
+        if (direct == null || bytes.remaining() <= COPIED_BYTES) {
+            return false;
+        }
+        awaitInFlight(() -> 0);
+        try {
+            direct.write(bytes);
+        } catch (IOException e) {
+            failed = true;
+            requireClient();
+        }
+        return !bytes.hasRemaining();
+    }
+
+    private @Nullable DirectWrites direct() {
+        return bodyBegun && !chunked ? exchange.direct() : null;
     }
 
     @Override
@@ -118,8 +148,20 @@ final class OutboundSink implements ResponseSink {
         requireClient();
     }
 
+    /** A piece that will be sent directly is best read when it can go, while it is still in the processor's cache. */
     @Override
+    @SuppressWarnings(
+            "ThreadPriorityCheck") // a virtual thread that never waits would keep its carrier from all other requests
     public void awaitTaken(LongSupplier most) throws IOException {
+        if (direct() == null) {
+            awaitInFlight(most);
+        } else {
+            Thread.yield();
+            awaitInFlight(() -> 0);
+        }
+    }
+
+    private void awaitInFlight(LongSupplier most) throws IOException {
         if (!failed && inFlight.get() + batchBytes > most.getAsLong()) {
             if (batchBytes > 0) {
                 submit(false);
@@ -170,6 +212,7 @@ final class OutboundSink implements ResponseSink {
             pieces.add(OutboundPiece.of(LAST_CHUNK));
         }
         inFlight.addAndGet(batchBytes);
+        bodyBegun |= batchBytes > 0;
         batch.clear();
         batchBytes = 0;
         EncodedHead first = head;

@@ -13,7 +13,7 @@ final class ReadSizer implements RecvByteBufAllocator {
     /** A head and a small body. */
     private static final int INITIAL_BYTES = 8 * 1024;
 
-    /** Half of what a connection may hold, so that receiving and storing overlap. */
+    /** Small enough to stay in a processor's cache while the handler hashes and copies it. */
     private static final int MAX_BYTES = 128 * 1024;
 
     private final RecvByteBufAllocator adaptive =

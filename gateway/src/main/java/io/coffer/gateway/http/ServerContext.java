@@ -4,6 +4,7 @@ package io.coffer.gateway.http;
  * What a server's connections share.
  *
  * @param requests runs one request each on a thread that may block
+ * @param eventLoops how many threads read and write the sockets
  */
 record ServerContext(
         HttpLimits limits,
@@ -12,4 +13,5 @@ record ServerContext(
         RequestStarts requests,
         HttpCounters counters,
         InboundBudget budget,
-        DateHeader date) {}
+        DateHeader date,
+        int eventLoops) {}

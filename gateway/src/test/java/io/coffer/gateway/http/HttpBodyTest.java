@@ -363,9 +363,9 @@ class HttpBodyTest {
                     throw new java.io.UncheckedIOException(e);
                 }
             });
-            await().until(() -> server.server().waitingBodyBytes() >= 256 * 1024);
+            await().until(() -> server.server().waitingBodyBytes() >= 1 << 20);
             long received = server.server().counters().bytesReceived();
-            assertThat(server.server().waitingBodyBytes()).isLessThanOrEqualTo(2 * 256 * 1024);
+            assertThat(server.server().waitingBodyBytes()).isLessThanOrEqualTo((1 << 20) + 256 * 1024);
             assertThat(sender.join(Duration.ofMillis(100))).isFalse();
             assertThat(server.server().counters().bytesReceived()).isEqualTo(received);
             mayRead.countDown();
@@ -387,7 +387,7 @@ class HttpBodyTest {
             Handlers.respond(exchange, 200, Integer.toString(Handlers.readAll(exchange.body()).length));
         });
         HttpLimits limits = HttpLimits.DEFAULT.withBody(
-                new HttpLimits.Body(256 * 1024, 1 << 20, Duration.ofSeconds(10), 0, Duration.ofSeconds(10), LEFTOVER));
+                new HttpLimits.Body(256 * 1024, 4 << 20, Duration.ofSeconds(10), 0, Duration.ofSeconds(10), LEFTOVER));
         int total = 4 << 20;
         List<RawClient> clients = new ArrayList<>();
         List<Thread> senders = new ArrayList<>();

@@ -130,7 +130,8 @@ class HttpCloseTest {
                 new RequestStarts(requests),
                 new HttpCounters(),
                 new InboundBudget(limits().body()),
-                new DateHeader(RunningServer.CLOCK));
+                new DateHeader(RunningServer.CLOCK),
+                1);
         return new EmbeddedChannel(new HttpConnection(context, connections)) {
             @Override
             protected SocketAddress remoteAddress0() {
