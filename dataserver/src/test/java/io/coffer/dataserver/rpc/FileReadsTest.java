@@ -75,6 +75,21 @@ final class FileReadsTest {
     }
 
     @Test
+    void aChunkThatWasLocatedOnceIsReadFromThePageCacheWithoutTheDataserver() throws ChunkException {
+        ChunkAddress chunk = store.address(1);
+        byte[] bytes = OpenStore.bytes(1, 200_000);
+        store.put(chunk, bytes);
+        ByteBuffer target = ByteBuffer.allocateDirect(bytes.length);
+        assertThat(wire.chunks().readCached(chunk, 0, target)).isFalse();
+        read(chunk, 0, bytes.length);
+        read(chunk, 0, bytes.length);
+        assumeTrue(wire.stores.fileBytes() > 0, "this system can't tell what is in the page cache");
+
+        assertThat(wire.chunks().readCached(chunk, 0, target)).isTrue();
+        assertThat(target.flip()).isEqualTo(ByteBuffer.wrap(bytes));
+    }
+
+    @Test
     void damageIsFoundAndToldByTheDataserver() throws ChunkException, IOException {
         ChunkAddress chunk = store.address(1);
         byte[] bytes = OpenStore.bytes(1, 200_000);

@@ -6,6 +6,7 @@ import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkWriter;
+import io.coffer.common.chunk.remote.SharedBytes;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
@@ -138,8 +139,10 @@ final class ExtentWriter implements AutoCloseable {
     void write(ByteBuffer data) throws ChunkException {
         if (encoder == null) {
             checksums.getFirst().update(data.duplicate());
-            for (int index = 0; index < writers.size(); index++) {
-                append(index, data.duplicate());
+            try (SharedBytes shared = new SharedBytes(data)) {
+                for (int index = 0; index < writers.size(); index++) {
+                    append(index, shared::writeTo);
+                }
             }
             data.position(data.limit());
         } else {
@@ -171,17 +174,22 @@ final class ExtentWriter implements AutoCloseable {
         }
         checksums.get(index).update(bytes.duplicate());
         long begun = System.nanoTime();
-        append(index, bytes);
+        append(index, writer -> writer.write(bytes));
         if (laggards.waited(index, System.nanoTime() - begun) && writers.get(index) != null && alive() > toGoOn()) {
             fail(index, new ChunkException(ChunkError.OVERLOADED, "it holds up the other members"));
         }
     }
 
-    private void append(int index, ByteBuffer bytes) {
+    @FunctionalInterface
+    private interface Append {
+        void to(ChunkWriter writer) throws ChunkException;
+    }
+
+    private void append(int index, Append bytes) {
         ChunkWriter writer = writers.get(index);
         if (writer != null) {
             try {
-                writer.write(bytes);
+                bytes.to(writer);
             } catch (ChunkException e) {
                 fail(index, e);
             }

@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -149,9 +150,9 @@ final class PeerConnection implements FrameReceiver {
     /**
      * Sends a body once there is room for it.
      *
-     * @param allocated how many bytes the frame has; asked for only then
+     * @param body gives the {@code bytes} of the frame; asked only then
      */
-    void sendBody(ClientStream stream, ByteBuffer data, int bytes, long timeoutNanos)
+    void sendBody(ClientStream stream, int bytes, Supplier<ByteBuf> body, long timeoutNanos)
             throws ChunkException, InterruptedException {
         if (!outbound.tryAcquire(bytes)) {
             flush();
@@ -159,11 +160,7 @@ final class PeerConnection implements FrameReceiver {
                 throw new ChunkException(ChunkError.UNAVAILABLE, "node " + peer + " takes no more bytes");
             }
         }
-        ByteBuf body = ChunkTransport.ALLOCATOR.directBuffer(bytes);
-        int limit = data.limit();
-        body.writeBytes(data.limit(data.position() + bytes));
-        data.limit(limit);
-        OutboundFrame frame = OutboundFrame.of(ChunkTransport.ALLOCATOR, FrameType.DATA, stream.id(), null, body);
+        OutboundFrame frame = OutboundFrame.of(ChunkTransport.ALLOCATOR, FrameType.DATA, stream.id(), null, body.get());
         channel.write(frame).addListener(done -> outbound.release(bytes));
         if (bytes >= Limits.FLUSH_BYTES) {
             channel.flush();

@@ -11,6 +11,7 @@ import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.OutboundFrame;
 import io.coffer.common.chunk.wire.ProtocolException;
 import io.coffer.proto.rpc.ChunkMessages;
+import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Condition;
@@ -74,16 +75,38 @@ final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
 
     @Override
     public void write(ByteBuffer data) throws ChunkException {
+        write(
+                data.remaining(),
+                (offset, bytes) -> ChunkTransport.ALLOCATOR
+                        .directBuffer(bytes)
+                        .writeBytes(data.slice(data.position() + offset, bytes)));
+        data.position(data.limit());
+    }
+
+    /** Gives a part of the bytes of one write as the body of a frame, which then owns the buffer. */
+    @FunctionalInterface
+    interface Bodies {
+        ByteBuf part(int offset, int bytes);
+    }
+
+    /** Appends so many bytes. Each part is asked for only when there is room to send it. */
+    void write(int count, Bodies bodies) throws ChunkException {
         requireOpen();
-        if (written + data.remaining() > length) {
+        if (written + count > length) {
             abandon();
             throw new ChunkException(ChunkError.CHECKSUM_MISMATCH, "more than the announced " + length + " bytes");
         }
         boolean done = false;
         try {
-            while (data.hasRemaining()) {
-                int bytes = takeCredit(Math.min(data.remaining(), FrameType.MAX_BODY_BYTES));
-                connection.sendBody(this, data, bytes, options.writeTimeout().toNanos());
+            for (int sent = 0; sent < count; ) {
+                int offset = sent;
+                int bytes = takeCredit(Math.min(count - sent, FrameType.MAX_BODY_BYTES));
+                connection.sendBody(
+                        this,
+                        bytes,
+                        () -> bodies.part(offset, bytes),
+                        options.writeTimeout().toNanos());
+                sent += bytes;
                 written += bytes;
             }
             done = true;
