@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,7 @@ final class FileReadsTest {
     }
 
     @Test
-    void aChunkThatWasLocatedOnceIsReadFromThePageCacheWithoutTheDataserver() throws ChunkException {
+    void aChunkThatWasLocatedOnceIsReadFromThePageCacheWhileItsDataserverRuns() throws ChunkException {
         ChunkAddress chunk = store.address(1);
         byte[] bytes = OpenStore.bytes(1, 200_000);
         store.put(chunk, bytes);
@@ -87,6 +88,9 @@ final class FileReadsTest {
 
         assertThat(wire.chunks().readCached(chunk, 0, target)).isTrue();
         assertThat(target.flip()).isEqualTo(ByteBuffer.wrap(bytes));
+
+        wire.server.close();
+        Awaitility.await().until(() -> !wire.chunks().readCached(chunk, 0, target.clear()));
     }
 
     @Test

@@ -57,6 +57,12 @@ final class PeerLink {
         this.peer = peer;
     }
 
+    /** Whether a connection stands right now. */
+    boolean isConnected() {
+        PeerConnection open = current;
+        return open != null && open.isOpen();
+    }
+
     /** A connection that is open; waits for it unless the peer is known to be unreachable. */
     PeerConnection get() throws ChunkException {
         PeerConnection open = current;

@@ -109,7 +109,9 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
 
     @Override
     public boolean readCached(ChunkAddress chunk, long offset, ByteBuffer target) {
-        if (!client.options().readsFiles()) {
+        // The files of a dataserver that has ended are left alone, so that they are closed and its disks can be taken
+        // away.
+        if (!client.options().readsFiles() || !small.isConnected()) {
             return false;
         }
         CallTag tag = CallTag.of("read chunk", peer, chunk, target.remaining());
