@@ -1,5 +1,6 @@
 package io.coffer.gateway;
 
+import io.coffer.common.io.BufferPool;
 import io.coffer.gateway.object.ObjectReader;
 
 /** The catalogue of operations for tests that want their descriptions alone. */
@@ -8,7 +9,7 @@ public final class CatalogFixture {
     @SuppressWarnings("DataFlowIssue")
     public static final OperationCatalog CATALOG = new OperationCatalog(new OperationCatalog.Parts(
             null,
-            new ObjectReader(null, null, null),
+            new ObjectReader(null, null, BufferPool.ofCount(1, 1)),
             null,
             null,
             null,
