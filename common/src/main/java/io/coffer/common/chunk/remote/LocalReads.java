@@ -53,7 +53,7 @@ final class LocalReads implements AutoCloseable {
     }
 
     /** How a read from a file ended. */
-    private enum Result {
+    enum Result {
         DONE,
         /** The bytes aren't in memory. */
         NOT_CACHED,
@@ -105,7 +105,8 @@ final class LocalReads implements AutoCloseable {
         }
     }
 
-    private Result read(@Nullable StorageFile file, LocatedChunk place, long offset, ByteBuffer target) {
+    /** The target's limit stays as it is, and its position moves only if all was read. */
+    Result read(@Nullable StorageFile file, LocatedChunk place, long offset, ByteBuffer target) {
         int start = target.position();
         int wanted = target.remaining();
         if (file == null || offset + wanted > place.length()) {
@@ -143,7 +144,6 @@ final class LocalReads implements AutoCloseable {
 
     private static Result blocks(StorageFile file, LocatedChunk place, long offset, ByteBuffer target)
             throws IOException {
-        int limit = target.limit();
         long position = offset;
         Result result = Result.DONE;
         while (result == Result.DONE && target.hasRemaining()) {
@@ -154,15 +154,13 @@ final class LocalReads implements AutoCloseable {
             if (wanted == blockBytes) {
                 boolean toTheEnd = position + target.remaining() == place.length();
                 wanted = target.remaining() - (toTheEnd ? 0 : target.remaining() % BlockChecksums.BLOCK_SIZE);
-                target.limit(target.position() + wanted);
-                result = wholeBlocks(file, place, block, target);
-                target.limit(limit);
+                result = wholeBlocks(file, place, block, target.slice(target.position(), wanted));
+                target.position(target.position() + wanted);
             } else {
                 result = part(file, place, new Part(block, blockBytes, inBlock, wanted), target);
             }
             position += wanted;
         }
-        target.limit(limit);
         return result;
     }
 

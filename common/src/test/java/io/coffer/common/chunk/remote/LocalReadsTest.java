@@ -110,6 +110,15 @@ final class LocalReadsTest {
     }
 
     @Test
+    void aReadThatFailsLeavesAllOfTheTargetToTheNextPlace() throws IOException {
+        StorageFile closedMeanwhile = RealFileSystem.openHere(file.toString());
+        closedMeanwhile.close();
+        ByteBuffer target = ByteBuffer.allocateDirect(BlockChecksums.BLOCK_SIZE + 1000);
+        assertThat(reads.read(closedMeanwhile, place(), 0, target)).isEqualTo(LocalReads.Result.UNEXPECTED);
+        assertThat(target.remaining()).isEqualTo(target.capacity());
+    }
+
+    @Test
     void whatWasWrittenOverIsntBelieved() throws ChunkException, IOException {
         assertThat(read(0, ByteBuffer.allocateDirect(10))).isTrue();
         change(GUARD - 1);
