@@ -31,6 +31,9 @@ final class IndexWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(IndexWriter.class);
     private static final long RETRY_MILLIS = 500;
 
+    /** How long new chunks gather before they go into the index. Without it, every group of commits would wake this thread. */
+    private static final long GATHER_MILLIS = 20;
+
     private final ChunkIndex index;
     private final LocalDisk disk;
     private final SegmentUses uses;
@@ -46,7 +49,9 @@ final class IndexWriter implements AutoCloseable {
     /** Guarded by the lock, as are the next three. */
     private List<IndexChange> waiting = new ArrayList<>();
 
-    private boolean asleep;
+    /** Whether something waits that must not gather any longer. */
+    private boolean due;
+
     private boolean closing;
     private @Nullable IndexException broken;
 
@@ -86,8 +91,8 @@ final class IndexWriter implements AutoCloseable {
             reason = broken;
             if (reason == null && !closing) {
                 waiting.add(change);
-                if (asleep) {
-                    asleep = false;
+                due |= !change.mayWait() || waiting.size() >= Limits.MAX_INDEX_BATCH;
+                if (due || waiting.size() == 1) {
                     changed.signal();
                 }
                 return;
@@ -167,15 +172,18 @@ final class IndexWriter implements AutoCloseable {
         }
     }
 
-    private List<IndexChange> take() {
+    @SuppressWarnings("WaitNotInLoop") // an early end of the gathering only makes a batch smaller
+    private List<IndexChange> take() throws InterruptedException {
         lock.lock();
         try {
             underWay = 0;
             while (waiting.isEmpty() && !closing) {
-                asleep = true;
                 changed.awaitUninterruptibly();
             }
-            asleep = false;
+            if (!due && !closing) {
+                changed.await(GATHER_MILLIS, TimeUnit.MILLISECONDS);
+            }
+            due = false;
             List<IndexChange> taken = waiting;
             waiting = new ArrayList<>();
             underWay = taken.size();

@@ -26,7 +26,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 
 /** Opens extents in the volumes that take them, and settles those that a member missed. Thread-safe. */
 public final class ExtentPlacer {
@@ -47,6 +46,7 @@ public final class ExtentPlacer {
     private final KeptBytes kept = new KeptBytes();
     private final AtomicLong turns = new AtomicLong();
     private final LongAdder moves = new LongAdder();
+    private volatile VolumePlacement placement = new VolumePlacement(ClusterMap.EMPTY);
 
     public ExtentPlacer(
             ChunkPlaces places, DegradedWrites degraded, InstantSource clock, Supplier<RandomGenerator> random) {
@@ -162,7 +162,7 @@ public final class ExtentPlacer {
         for (Predicate<Member.Place> avoided :
                 List.<Predicate<Member.Place>>of(places.health()::avoidWrites, place -> false)) {
             for (VolumeKind kind : kinds) {
-                Optional<Volume> volume = choose(kind.toString(), refused, avoided, false, turn);
+                Optional<Volume> volume = choose(kind.toString(), among(refused), avoided, false, turn);
                 if (volume.isPresent()) {
                     return volume;
                 }
@@ -173,26 +173,27 @@ public final class ExtentPlacer {
 
     /** The next volume of a kind all of whose members have everything and take writes. */
     Optional<Volume> chooseHealthy(VolumeKind kind) throws RequestException {
-        Set<VolumeId> inRepair = places.maps().get().volumes().values().stream()
-                .filter(volume -> !volume.members().stream().allMatch(Member::isCurrent))
-                .map(Volume::id)
-                .collect(Collectors.toSet());
+        Predicate<Volume> inRepair = volume -> !volume.members().stream().allMatch(Member::isCurrent);
         return choose(kind.toString(), inRepair, places.health()::avoidWrites, true, turns.getAndIncrement());
     }
 
     /** Whether there is a volume all of whose members take writes. */
     boolean isWholeLeft(String policy, Set<VolumeId> refused) throws RequestException {
         return refused.size() < MAX_VOLUMES_TRIED
-                && choose(policy, refused, places.health()::avoidWrites, true, 0)
+                && choose(policy, among(refused), places.health()::avoidWrites, true, 0)
                         .isPresent();
     }
 
+    private static Predicate<Volume> among(Set<VolumeId> volumes) {
+        return volume -> volumes.contains(volume.id());
+    }
+
     private Optional<Volume> choose(
-            String policy, Set<VolumeId> refused, Predicate<Member.Place> avoided, boolean wholeOnly, long turn)
+            String policy, Predicate<Volume> refused, Predicate<Member.Place> avoided, boolean wholeOnly, long turn)
             throws RequestException {
-        ClusterMap map = places.maps().get();
-        return VolumePlacement.choose(
-                map, new VolumePlacement.Request(policy, refused, avoided, wholeOnly), turn, clock.millis());
+        VolumePlacement current = placement.following(places.maps().get());
+        placement = current;
+        return current.choose(new VolumePlacement.Request(policy, refused, avoided, wholeOnly), turn, clock.millis());
     }
 
     /** A new id for the extent that takes the place of a stand-in. */

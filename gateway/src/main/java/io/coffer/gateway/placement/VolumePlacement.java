@@ -5,36 +5,49 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
-import io.coffer.common.id.DiskId;
-import io.coffer.common.id.VolumeId;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Chooses the volume of a new extent. Writers share few volumes at a time, so that one fsync serves many of them, and every
- * disk gets its turn: volumes are grouped by their first disk, groups take turns by extent, and inside a group the volume
- * changes with time.
+ * Chooses the volumes of new extents by one cluster map. What follows from the map is worked out once for each policy, so that the cost of
+ * a choice does not grow with the number of volumes. Thread-safe.
  */
 public final class VolumePlacement {
-    /** How long the writers of a group stay with one volume. */
-    static final long TURN_MILLIS = 16_000;
-
-    private VolumePlacement() {}
+    private final ClusterMap map;
+    private final Map<String, Candidates> byPolicy = new ConcurrentHashMap<>();
 
     /**
      * Where an extent may go.
      *
-     * @param refused volumes that have failed this extent already
+     * @param refused volumes that must not get it, such as those that have failed it already
      * @param avoided members that take no writes now, whatever the map says
      * @param wholeOnly whether every member has to take it
      */
-    public record Request(String policy, Set<VolumeId> refused, Predicate<Member.Place> avoided, boolean wholeOnly) {}
+    public record Request(
+            String policy, Predicate<Volume> refused, Predicate<Member.Place> avoided, boolean wholeOnly) {}
+
+    /**
+     * The open volumes of a policy, as far as the map says.
+     *
+     * @param staying all members take writes, and none is on a node that drains
+     * @param leaving all members take writes, and some are on a node that drains
+     * @param withQuorum enough members take writes; this includes the other two
+     */
+    private record Candidates(VolumeRotation staying, VolumeRotation leaving, VolumeRotation withQuorum) {}
+
+    public VolumePlacement(ClusterMap map) {
+        this.map = map;
+    }
+
+    /** This placement if it was made of that very map, otherwise a new one. */
+    @SuppressWarnings("ReferenceEquality") // comparing the contents would walk all volumes
+    public VolumePlacement following(ClusterMap newest) {
+        return newest == map ? this : new VolumePlacement(newest);
+    }
 
     /**
      * An open volume of the policy: one whose members all take writes and stay, else one whose members all take writes, else one that
@@ -43,36 +56,46 @@ public final class VolumePlacement {
      * @param turn rises with every extent
      * @return empty if no volume has enough members that take writes
      */
-    public static Optional<Volume> choose(ClusterMap map, Request request, long turn, long nowMillis) {
-        List<Volume> whole = new ArrayList<>();
+    public Optional<Volume> choose(Request request, long turn, long nowMillis) {
+        Candidates candidates = byPolicy.computeIfAbsent(request.policy(), this::candidates);
+        Predicate<Volume> isWhole =
+                volume -> fits(volume, request, volume.scheme().width());
+        Optional<Volume> whole = candidates
+                .staying()
+                .next(turn, nowMillis, isWhole)
+                .or(() -> candidates.leaving().next(turn, nowMillis, isWhole));
+        if (whole.isPresent() || request.wholeOnly()) {
+            return whole;
+        }
+        return candidates
+                .withQuorum()
+                .next(
+                        turn,
+                        nowMillis,
+                        volume -> fits(volume, request, volume.scheme().writeQuorum()));
+    }
+
+    private boolean fits(Volume volume, Request request, int members) {
+        return !request.refused().test(volume) && writableMembers(map, volume, request.avoided()) >= members;
+    }
+
+    private Candidates candidates(String policy) {
+        List<Volume> staying = new ArrayList<>();
         List<Volume> leaving = new ArrayList<>();
-        List<Volume> degraded = new ArrayList<>();
+        List<Volume> withQuorum = new ArrayList<>();
         for (Volume volume : map.volumes().values()) {
-            if (volume.state() != Volume.State.OPEN
-                    || !volume.policy().equals(request.policy())
-                    || request.refused().contains(volume.id())) {
+            if (volume.state() != Volume.State.OPEN || !volume.policy().equals(policy)) {
                 continue;
             }
-            int writable = writableMembers(map, volume, request.avoided());
+            int writable = writableMembers(map, volume, place -> false);
             if (writable == volume.scheme().width()) {
-                (isDraining(map, volume) ? leaving : whole).add(volume);
-            } else if (writable >= volume.scheme().writeQuorum()) {
-                degraded.add(volume);
+                (isDraining(map, volume) ? leaving : staying).add(volume);
+            }
+            if (writable >= volume.scheme().writeQuorum()) {
+                withQuorum.add(volume);
             }
         }
-        List<Volume> candidates = !whole.isEmpty() ? whole : !leaving.isEmpty() ? leaving : degraded;
-        if (candidates.isEmpty() || request.wholeOnly() && whole.isEmpty() && leaving.isEmpty()) {
-            return Optional.empty();
-        }
-        Map<DiskId, List<Volume>> groups = new TreeMap<>(Comparator.comparing(DiskId::value));
-        for (Volume volume : candidates) {
-            groups.computeIfAbsent(volume.members().getFirst().disk(), disk -> new ArrayList<>())
-                    .add(volume);
-        }
-        List<Volume> group = List.copyOf(groups.values()).get((int) Math.floorMod(turn, (long) groups.size()));
-        return Optional.of(
-                group.stream().sorted(Comparator.comparing(Volume::id)).toList().get((int)
-                        Math.floorMod(nowMillis / TURN_MILLIS, (long) group.size())));
+        return new Candidates(new VolumeRotation(staying), new VolumeRotation(leaving), new VolumeRotation(withQuorum));
     }
 
     /** Where no volume takes writes: whether one would if its disks weren't full or read-only. */

@@ -25,6 +25,7 @@ class VolumePlacementTest {
     private final List<Disk> disks = new ArrayList<>();
     private final List<Volume> volumes = new ArrayList<>();
     private final Set<Member.Place> avoided = new HashSet<>();
+    private final Set<Volume> refused = new HashSet<>();
     private boolean wholeOnly;
     private Node node = new Node(NODE, "s/r/n", "");
 
@@ -52,8 +53,7 @@ class VolumePlacementTest {
             now.add(choose(turn, 5).orElseThrow().id());
         }
         assertThat(now).hasSize(1);
-        assertThat(choose(0, 5 + VolumePlacement.TURN_MILLIS).orElseThrow().id())
-                .isNotIn(now);
+        assertThat(choose(0, 5 + VolumeRotation.TURN_MILLIS).orElseThrow().id()).isNotIn(now);
     }
 
     @Test
@@ -104,6 +104,47 @@ class VolumePlacementTest {
     }
 
     @Test
+    void aVolumeWithAnAvoidedMemberIsTheLastResortAndARefusedOneIsNone() {
+        for (int disk = 0; disk < 4; disk++) {
+            disk(disk, Disk.State.HEALTHY);
+        }
+        Volume first = volume("p", Volume.State.OPEN, 0, 1, 2);
+        Volume second = volume("p", Volume.State.OPEN, 0, 1, 3);
+        avoided.add(first.members().getLast().place());
+        assertThat(choose(0, 0)).contains(second);
+        refused.add(second);
+        assertThat(choose(0, 0)).contains(first);
+        refused.add(first);
+        assertThat(choose(0, 0)).isEmpty();
+    }
+
+    @Test
+    void aChoiceAmongManyVolumesLooksAtOne() {
+        for (int disk = 0; disk < 100; disk++) {
+            disk(disk, Disk.State.HEALTHY);
+            volume("p", Volume.State.OPEN, disk);
+            volume("p", Volume.State.OPEN, disk);
+        }
+        List<Member.Place> asked = new ArrayList<>();
+        var request = new VolumePlacement.Request("p", refused::contains, place -> !asked.add(place), false);
+        Volume chosen = new VolumePlacement(map()).choose(request, 7, 0).orElseThrow();
+        assertThat(asked).containsExactly(chosen.members().getFirst().place());
+    }
+
+    @Test
+    void whatIsWorkedOutIsKeptUntilThereIsAnotherMap() {
+        disk(0, Disk.State.HEALTHY);
+        Volume only = volume("p", Volume.State.OPEN, 0);
+        ClusterMap map = map();
+        VolumePlacement placement = new VolumePlacement(map);
+        var request = new VolumePlacement.Request("p", refused::contains, avoided::contains, false);
+        assertThat(placement.choose(request, 0, 0)).contains(only);
+        assertThat(placement.following(map)).isSameAs(placement);
+        node = node.withState(Node.State.DOWN);
+        assertThat(placement.following(map()).choose(request, 0, 0)).isEmpty();
+    }
+
+    @Test
     void aNodeThatDrainsGetsExtentsOnlyWhenNobodyElseTakesThem() {
         disk(0, Disk.State.HEALTHY);
         Volume leaving = volume("p", Volume.State.OPEN, 0);
@@ -126,8 +167,8 @@ class VolumePlacementTest {
     }
 
     private Optional<Volume> choose(long turn, long now) {
-        return VolumePlacement.choose(
-                map(), new VolumePlacement.Request("p", Set.of(), avoided::contains, wholeOnly), turn, now);
+        return new VolumePlacement(map())
+                .choose(new VolumePlacement.Request("p", refused::contains, avoided::contains, wholeOnly), turn, now);
     }
 
     private ClusterMap map() {

@@ -29,6 +29,16 @@ public final class CallerTime {
         sleep(Duration.ofMillis(millis / 2));
     }
 
+    /** Looks again after half of the time that is left, so that a late answer need not cost all of it. */
+    public static Object get(CompletableFuture<?> future, long nanos)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        long deadline = nanos() + nanos;
+        while (!future.isDone() && deadline - nanos() > 0) {
+            sleep(Duration.ofNanos((deadline - nanos()) / 2));
+        }
+        return future.get(0, TimeUnit.NANOSECONDS);
+    }
+
     public static Object get(CompletableFuture<?> future, long timeout, TimeUnit unit)
             throws InterruptedException, ExecutionException, TimeoutException {
         if (!future.isDone()) {

@@ -87,6 +87,8 @@ final class InSimulatedTime implements InvocationInterceptor {
                 case "java/lang/System.nanoTime()J" -> code.invokestatic(TIME, "nanos", type);
                 case "java/lang/Thread.sleep(Ljava/time/Duration;)V" -> code.invokestatic(TIME, "sleep", type);
                 case "java/lang/Object.wait(J)V" -> code.invokestatic(TIME, "await", withReceiver(call));
+                case "io/coffer/common/concurrent/CoarseWait.get(Ljava/util/concurrent/CompletableFuture;J)Ljava/lang/Object;" ->
+                    code.invokestatic(TIME, "get", type);
                 case "java/util/concurrent/CompletableFuture.get(JLjava/util/concurrent/TimeUnit;)Ljava/lang/Object;" ->
                     code.invokestatic(TIME, "get", withReceiver(call));
                 default -> code.with(element);
