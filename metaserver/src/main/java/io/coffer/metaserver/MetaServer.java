@@ -297,7 +297,13 @@ public final class MetaServer implements Closeable {
 
     private static CommandBatcher batcher(
             MetaServerConfig config, ConsensusGroup group, WallClock clock, Ticker ticker) {
-        Executor completions = Thread::startVirtualThread;
+        // In a store of one process, whoever changes a bucket group only waits for the reply, so the applier can wake
+        // them itself.
+        // Elsewhere a reply is followed by work, such as sending it or signing a certificate, which must not hold up
+        // the group.
+        boolean onlyWakes = config.address().isEmpty() && !group.id().isSystem();
+        Executor aside = Thread::startVirtualThread;
+        var completions = new CommandBatcher.Completions(onlyWakes ? Runnable::run : aside, aside);
         return new CommandBatcher(group, clock, ticker, config.batches(), completions);
     }
 

@@ -66,7 +66,11 @@ class LocalMetadataClientTest {
                         (group, path) -> MachineState.open(group, path, resources, MapListener.NONE, versions),
                         config.groups());
                 GroupMembers members = new GroupMembers(group -> new CommandBatcher(
-                        group, new ClusterClock(WallClock.SYSTEM), Ticker.SYSTEM, config.batches(), Runnable::run))) {
+                        group,
+                        new ClusterClock(WallClock.SYSTEM),
+                        Ticker.SYSTEM,
+                        config.batches(),
+                        new CommandBatcher.Completions(Runnable::run, Runnable::run)))) {
             raft.groups().forEach(members::add);
             for (GroupMembers.Member member : members.all()) {
                 member.group().ready().get(10, TimeUnit.SECONDS);

@@ -31,15 +31,14 @@ import org.jspecify.annotations.Nullable;
  * makes few large proposals, and not as many as may be in flight. No order is promised among commands that are submitted
  * concurrently.
  *
- * <p>Thread-safe. Replies are completed on {@code completions}, never on the group's applier: a continuation that blocks there
- * would stop the group.
+ * <p>Thread-safe. Replies are completed, and the next proposals made, where {@link Completions} says.
  */
 public final class CommandBatcher implements Closeable {
     private final Proposer proposer;
     private final WallClock clock;
     private final Ticker ticker;
     private final BatchLimits limits;
-    private final Executor completions;
+    private final Completions completions;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Deque<Waiting> waiting = new ArrayDeque<>();
@@ -89,8 +88,16 @@ public final class CommandBatcher implements Closeable {
      */
     public record Load(long commands, long proposals, long turnedAway, int waiting, long waitingBytes, int inFlight) {}
 
-    /** @param completions where replies are completed, and the next proposals made */
-    public CommandBatcher(Proposer proposer, WallClock clock, Ticker ticker, BatchLimits limits, Executor completions) {
+    /**
+     * Where the end of a proposal is dealt with.
+     *
+     * @param applied is called by the group's applier; a continuation that blocks on that thread stops the group
+     * @param failed is called by any thread of the log, which may hold its locks
+     */
+    public record Completions(Executor applied, Executor failed) {}
+
+    public CommandBatcher(
+            Proposer proposer, WallClock clock, Ticker ticker, BatchLimits limits, Completions completions) {
         this.proposer = proposer;
         this.clock = clock;
         this.ticker = ticker;
@@ -180,7 +187,8 @@ public final class CommandBatcher implements Closeable {
                 batch.commands.stream().map(command -> command.envelope).toList();
         proposer.propose(CommandBatchCodec.encode(
                         stampMicros, batch.elapsedMicros, proposer.failures(), proposer.changes(), envelopes))
-                .whenComplete((outcomes, failure) -> completions.execute(() -> ended(batch, outcomes, failure)));
+                .whenComplete((outcomes, failure) -> (failure == null ? completions.applied() : completions.failed())
+                        .execute(() -> ended(batch, outcomes, failure)));
     }
 
     private void ended(Batch batch, @Nullable List<Outcome> outcomes, @Nullable Throwable failure) {

@@ -315,29 +315,28 @@ final class GroupStateMachine extends BaseStateMachine {
 
     private void apply(LogPosition at, LogEntryProto entry, @Nullable Proposal proposal) throws IOException {
         copies.awaitStored(at.index());
-        int commands = 0;
+        List<Outcome> outcomes = null;
         long stamp = guard.readLock();
         try {
             ReplicatedState open = state;
             // Without a state, a checkpoint that holds this entry is about to be opened.
             if (open != null && open.applied().index() < at.index()) {
                 ByteBuffer batch = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
-                List<Outcome> outcomes =
-                        proposal == null && isToBeSkipped(at) ? applyOrSkip(open, at, batch) : open.apply(at, batch);
+                outcomes = proposal == null && isToBeSkipped(at) ? applyOrSkip(open, at, batch) : open.apply(at, batch);
                 updateLastAppliedTermIndex(at.term(), at.index());
                 timeMillis = open.timeMillis();
                 failures = open.failures();
                 changes = open.changes();
                 differences.look(open.difference(), getServer().join(), getGroupId(), at.term());
-                commands = outcomes.size();
-                if (proposal != null) {
-                    proposal.applied(outcomes);
-                }
             }
         } finally {
             guard.unlockRead(stamp);
         }
-        seen(at.index(), entry.getSerializedSize(), commands);
+        // Outside the guard, because the proposer may make its next proposal on this thread.
+        if (proposal != null && outcomes != null) {
+            proposal.applied(outcomes);
+        }
+        seen(at.index(), entry.getSerializedSize(), outcomes == null ? 0 : outcomes.size());
     }
 
     private boolean isToBeSkipped(LogPosition at) {

@@ -36,6 +36,7 @@ final class CommandBatcherTest {
     private final Deque<Proposed> proposals = new ArrayDeque<>();
     private long nanos = 5;
     private long next;
+    private CommandBatcher.Completions completions = new CommandBatcher.Completions(Runnable::run, Runnable::run);
 
     private final Proposer proposer = bytes -> {
         Proposed proposed = new Proposed(Messages.parse(CommandBatch.parser(), bytes), new CompletableFuture<>());
@@ -46,7 +47,7 @@ final class CommandBatcherTest {
     private CommandBatcher batcher(int inFlight, int eagerCommands) {
         BatchLimits limits =
                 new BatchLimits(1000, 500, 10, inFlight, eagerCommands, 1_000_000, 20, 3000, Duration.ofSeconds(10));
-        return new CommandBatcher(proposer, () -> 7_009, () -> nanos, limits, Runnable::run);
+        return new CommandBatcher(proposer, () -> 7_009, () -> nanos, limits, completions);
     }
 
     private CompletableFuture<Reply.Done> submit(CommandBatcher batcher) {
@@ -172,6 +173,21 @@ final class CommandBatcherTest {
         assertThat(first.exceptionNow()).isInstanceOf(MetadataUnavailableException.class);
         proposals.remove().succeed();
         assertThat(second).isCompleted();
+    }
+
+    @Test
+    void aFailureIsPutAsideAlsoWhereASuccessIsNot() {
+        Deque<Runnable> aside = new ArrayDeque<>();
+        completions = new CommandBatcher.Completions(Runnable::run, aside::add);
+        CommandBatcher batcher = batcher(1, 3);
+        CompletableFuture<Reply.Done> first = submit(batcher);
+        CompletableFuture<Reply.Done> second = submit(batcher);
+        proposals.remove().succeed();
+        assertThat(first).isCompletedWithValue(Reply.DONE);
+        proposals.remove().outcomes().completeExceptionally(new MetadataUnavailableException("no leader", null));
+        assertThat(second).isNotDone();
+        aside.remove().run();
+        assertThat(second).isCompletedExceptionally();
     }
 
     @Test
