@@ -280,9 +280,10 @@ public final class ConsensusGroup implements Proposer {
             if (taken) {
                 announceCheckpoint().get(Limits.PURGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             }
-            division.getRaftLog()
-                    .purge(Math.min(machine.purgeable(), machine.checkpointIndex() - kept))
-                    .get(Limits.PURGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            long unneeded = Math.min(machine.purgeable(), machine.checkpointIndex() - kept);
+            try (var _ = new HeldSegments(machine.logDirectory(), unneeded)) {
+                division.getRaftLog().purge(unneeded).get(Limits.PURGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            }
         } catch (java.util.concurrent.ExecutionException | TimeoutException e) {
             throw new IOException("the log of group " + group.value() + " was not purged", e);
         }

@@ -129,10 +129,13 @@ final class GroupStateMachine extends BaseStateMachine {
                             directory.deleteRecursively(RaftStorageDirectory.TMP_DIR_NAME);
                             install();
                             LogTail.repair(
-                                    directory.subdirectory(RaftStorageDirectory.CURRENT_DIR_NAME),
-                                    getLastAppliedTermIndex().getIndex());
+                                    logDirectory(), getLastAppliedTermIndex().getIndex());
                         },
                         IOException.class);
+    }
+
+    FileSystem logDirectory() {
+        return directory.subdirectory(RaftStorageDirectory.CURRENT_DIR_NAME);
     }
 
     /** The state's time, as of the last entry applied. */

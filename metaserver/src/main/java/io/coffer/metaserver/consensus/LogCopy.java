@@ -53,7 +53,7 @@ final class LogCopy implements Closeable {
     private long next;
 
     /** Of an open one, {@code last} is {@link Long#MAX_VALUE}. */
-    private record Segment(String name, long first, long last) {}
+    record Segment(String name, long first, long last) {}
 
     private LogCopy(FileSystem directory, RaftSettings settings) {
         this.directory = directory;
@@ -87,7 +87,7 @@ final class LogCopy implements Closeable {
         return copy;
     }
 
-    private static List<Segment> segments(FileSystem directory) throws IOException {
+    static List<Segment> segments(FileSystem directory) throws IOException {
         List<Segment> found = new ArrayList<>();
         for (String name : directory.list("")) {
             Matcher matcher = CLOSED.matcher(name);

@@ -11,7 +11,8 @@ import java.util.List;
  * @param electionTimeoutMax upper end of the random election timeout
  * @param leaseReads whether a leader of several peers answers reads under its lease, without asking a majority each time
  * @param segmentBytes length at which a log segment is closed; segments are what a purge deletes and what memory caches
- * @param preallocatedBytes zeros written ahead of the log's end, so that most log syncs don't have to grow the file
+ * @param preallocatedBytes zeros written ahead of the log's end, so that most log syncs don't have to grow the file; commands wait
+ *     while they are written
  * @param checkpointLogBytes log bytes after which a checkpoint is taken and the log before it purged; bounds replay
  * @param checkpointCommands the same, in commands
  * @param keptEntries entries kept behind the last checkpoint where there are followers, so that one that was away for a moment
@@ -34,7 +35,7 @@ public record RaftSettings(
     private static final Duration ABSENCE = Duration.ofMinutes(5);
 
     public static final RaftSettings DEFAULTS = new RaftSettings(
-            Duration.ofMillis(700), Duration.ofMillis(1400), true, 16L << 20, 4L << 20, 128L << 20, 200_000, 4096);
+            Duration.ofMillis(700), Duration.ofMillis(1400), true, 16L << 20, 256L << 10, 128L << 20, 200_000, 4096);
 
     /** With the usual patience for members that don't answer. */
     public RaftSettings(

@@ -46,6 +46,9 @@ public final class GroupStore implements AutoCloseable {
     private static final int KEPT_INFO_LOGS = 2;
     private static final long INFO_LOG_BYTES = 4 << 20;
 
+    /** New files go to the disk in steps of this size. Written all at once by their sync, they would hold up the sync of the Raft log. */
+    private static final long WRITE_STEP_BYTES = 256 << 10;
+
     private final String directory;
     private final GroupKind kind;
     private final RocksDB db;
@@ -126,6 +129,8 @@ public final class GroupStore implements AutoCloseable {
                 .setAvoidFlushDuringShutdown(true)
                 .setWriteBufferManager(resources.writeBuffers().manager())
                 .setMaxBackgroundJobs(BACKGROUND_JOBS)
+                .setBytesPerSync(WRITE_STEP_BYTES)
+                .setWritableFileMaxBufferSize(WRITE_STEP_BYTES)
                 .setMaxOpenFiles(MAX_OPEN_FILES)
                 .setKeepLogFileNum(KEPT_INFO_LOGS)
                 .setMaxLogFileSize(INFO_LOG_BYTES)
