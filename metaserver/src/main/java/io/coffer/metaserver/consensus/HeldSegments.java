@@ -35,10 +35,6 @@ final class HeldSegments implements AutoCloseable {
         }
     }
 
-    int count() {
-        return files.size();
-    }
-
     @Override
     public void close() {
         for (StorageFile file : files) {
