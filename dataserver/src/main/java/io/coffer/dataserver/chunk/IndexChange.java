@@ -28,22 +28,12 @@ sealed interface IndexChange {
         return false;
     }
 
-    /** Whether it may wait for other changes to go with it, because nobody waits for it and readers find it in {@link RecentEntries}. */
-    default boolean mayWait() {
-        return false;
-    }
-
     /** A new chunk. */
     record Put(ChunkKey key, RecentEntries.Recent recent, ChunkEntry entry, Region region) implements IndexChange {
         @Override
         public void addTo(IndexUpdate update) {
             update.put(key, entry);
             update.settle(region);
-        }
-
-        @Override
-        public boolean mayWait() {
-            return true;
         }
 
         @Override

@@ -31,9 +31,6 @@ final class IndexWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(IndexWriter.class);
     private static final long RETRY_MILLIS = 500;
 
-    /** How long new chunks gather before they go into the index. Without it, every group of commits would wake this thread. */
-    private static final long GATHER_MILLIS = 20;
-
     private final ChunkIndex index;
     private final LocalDisk disk;
     private final SegmentUses uses;
@@ -49,9 +46,7 @@ final class IndexWriter implements AutoCloseable {
     /** Guarded by the lock, as are the next three. */
     private List<IndexChange> waiting = new ArrayList<>();
 
-    /** Whether something waits that must not gather any longer. */
-    private boolean due;
-
+    private boolean asleep;
     private boolean closing;
     private @Nullable IndexException broken;
 
@@ -91,8 +86,8 @@ final class IndexWriter implements AutoCloseable {
             reason = broken;
             if (reason == null && !closing) {
                 waiting.add(change);
-                due |= !change.mayWait() || waiting.size() >= Limits.MAX_INDEX_BATCH;
-                if (due || waiting.size() == 1) {
+                if (asleep) {
+                    asleep = false;
                     changed.signal();
                 }
                 return;
@@ -172,18 +167,15 @@ final class IndexWriter implements AutoCloseable {
         }
     }
 
-    @SuppressWarnings("WaitNotInLoop") // an early end of the gathering only makes a batch smaller
-    private List<IndexChange> take() throws InterruptedException {
+    private List<IndexChange> take() {
         lock.lock();
         try {
             underWay = 0;
             while (waiting.isEmpty() && !closing) {
+                asleep = true;
                 changed.awaitUninterruptibly();
             }
-            if (!due && !closing) {
-                changed.await(GATHER_MILLIS, TimeUnit.MILLISECONDS);
-            }
-            due = false;
+            asleep = false;
             List<IndexChange> taken = waiting;
             waiting = new ArrayList<>();
             underWay = taken.size();
