@@ -4,6 +4,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.StorageFile;
 import java.io.IOException;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -33,6 +34,7 @@ final class LogTail {
     static final String OPEN_SEGMENT_PREFIX = "log_inprogress_";
     private static final int SECTOR_BYTES = 512;
     private static final int CHECKSUM_BYTES = 4;
+    private static final int WIRE_TYPE_BITS = 3;
 
     private final StorageFile file;
     private final String name;
@@ -171,17 +173,41 @@ final class LogTail {
                 return true;
             }
         }
-        // A record that is cut off by the end of the file was never complete either.
-        return end == content.length && declaredEnd(from) > content.length;
+        return breaksOff(from, Math.min(Math.ceilDiv(end, SECTOR_BYTES) * SECTOR_BYTES, content.length));
     }
 
-    private long declaredEnd(int at) {
-        long length = 0;
-        int shift = 0;
-        for (int position = at; position < content.length && shift <= 28; position++, shift += 7) {
-            length |= (long) (content[position] & 0x7f) << shift;
-            if (content[position] >= 0) {
-                return length > Limits.ENTRY_BYTES ? -1 : position + 1 + length + CHECKSUM_BYTES;
+    /**
+     * Whether the record goes on behind the last sector that was written, or behind the end of the file. A length that has rotted would look the
+     * same, so it has to agree with the entry, which is a term, an index, and a body that has a length of its own.
+     */
+    private boolean breaksOff(int from, int written) {
+        ByteBuffer record = ByteBuffer.wrap(content, from, written - from);
+        try {
+            long length = varint(record);
+            long end = record.position() + length;
+            if (length > Limits.ENTRY_BYTES || end + CHECKSUM_BYTES <= written) {
+                return false;
+            }
+            long field;
+            long value;
+            do {
+                field = varint(record) >>> WIRE_TYPE_BITS;
+                value = varint(record);
+            } while (field == LogEntryProto.TERM_FIELD_NUMBER || field == LogEntryProto.INDEX_FIELD_NUMBER);
+            return record.position() + value == end;
+        } catch (BufferUnderflowException e) {
+            return true; // It breaks off even before its body.
+        }
+    }
+
+    /** Reads a varint. One that is too long gives the largest number. */
+    private static long varint(ByteBuffer bytes) {
+        long value = 0;
+        for (int shift = 0; shift < Long.SIZE - 1; shift += 7) {
+            byte next = bytes.get();
+            value |= (long) (next & 0x7f) << shift;
+            if (next >= 0) {
+                return value;
             }
         }
         return Long.MAX_VALUE;
