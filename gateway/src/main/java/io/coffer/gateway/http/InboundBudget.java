@@ -42,10 +42,11 @@ final class InboundBudget {
         return held.get();
     }
 
-    /** How much one body may hold now. */
+    /** How much one body may hold now. Bodies that have arrived whole have no share any more, but what they still hold is not shared out again. */
     int allowance() {
-        long share = limits.bytesTotal() / SHARED_PART / Math.max(1, bodies.get());
-        return Math.clamp(share, MIN_ALLOWANCE_BYTES, limits.bytesPerConnection());
+        long share = limits.bytesTotal() / Math.max(1, bodies.get());
+        long free = limits.bytesTotal() - held.get();
+        return Math.clamp(Math.min(share, free) / SHARED_PART, MIN_ALLOWANCE_BYTES, limits.bytesPerConnection());
     }
 
     /**
