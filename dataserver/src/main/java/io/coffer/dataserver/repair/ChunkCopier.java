@@ -49,7 +49,7 @@ final class ChunkCopier {
         COPIED,
         /** The source has no such chunk. */
         ABSENT,
-        /** Too little of a coded extent can be had now, but it was never acknowledged or is being deleted: see {@link Completeness#isNotOwed}. */
+        /** It cannot be copied or rebuilt now, but it was never acknowledged or is being deleted: see {@link Completeness#isNotOwed}. */
         NOT_OWED,
         /** The source may have it and can't be read now. */
         UNREADABLE

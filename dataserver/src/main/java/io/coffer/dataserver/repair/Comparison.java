@@ -297,7 +297,37 @@ final class Comparison {
                 outcome = elsewhere.result() == ChunkCopier.Result.COPIED ? elsewhere : outcome;
             }
         }
-        return outcome;
+        return outcome.result() == ChunkCopier.Result.UNREADABLE
+                        && isNotOwed(chunk.address().extent())
+                ? ChunkCopier.Outcome.NOT_OWED
+                : outcome;
+    }
+
+    /** The damaged rest of a failed write must not keep the volume behind for ever. */
+    private boolean isNotOwed(ExtentId extent) {
+        Set<ChunkSource> lacking = new HashSet<>();
+        for (ChunkSource source : sources) {
+            if (!isGivenUp(source) && lacks(source, extent)) {
+                lacking.add(source);
+            }
+        }
+        return Completeness.isNotOwed(volume, index, lacking);
+    }
+
+    /** Whether a place says, after it was fenced, that it has no chunk of the extent. */
+    private boolean lacks(ChunkSource source, ExtentId extent) {
+        try {
+            ChunkStore store = copier.store(source);
+            store.fence(source.place().disk(), volume.id(), volume.epoch());
+            return !store.has(source.chunk(volume, extent));
+        } catch (ChunkException e) {
+            LOG.debug(
+                    "disk {} cannot tell whether it has extent {}: {}",
+                    source.place().disk(),
+                    extent,
+                    e.getMessage());
+            return false;
+        }
     }
 
     private void ended(ChunkCopier.Outcome outcome) {

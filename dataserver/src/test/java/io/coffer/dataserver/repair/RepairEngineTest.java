@@ -217,6 +217,24 @@ final class RepairEngineTest {
         assertThat(engine.done().disagreements()).isZero();
     }
 
+    /** Two copies count only together, so a member that has lost nothing proves that a chunk which it lacks was never acknowledged. */
+    @Test
+    void aDamagedChunkKeepsAMemberBehindOnlyIfItMayHaveBeenAcknowledged() throws Exception {
+        for (int volume = 1; volume <= 2; volume++) {
+            put(there, volume, volume);
+            BitRot.damage(otherFiles, OpenStore.bytes(volume, CHUNK_BYTES), 100);
+        }
+        Member other = new Member(THERE, there.id()).behindSince(5);
+        add(1, mine().behindSince(5), other);
+        add(2, mine().behindSince(Member.BEHIND_FROM_THE_START), other);
+        RepairEngine engine = engine();
+
+        runUntil(engine, () -> engine.done().postponed() > 5);
+
+        assertThat(caughtUp()).extracting(MemberCaughtUp::volume).containsExactly(new VolumeId(1));
+        assertThat(engine.done().disagreements()).isZero();
+    }
+
     @Test
     void severalMembersAreBroughtUpAtATime() throws Exception {
         for (int volume = 1; volume <= 4; volume++) {
