@@ -134,6 +134,26 @@ class DirectWritesTest {
     }
 
     @Test
+    void theFirstPieceDoesNotOvertakeAHeadThatWasFlushed() throws Exception {
+        byte[] body = new byte[2 * ResponseSink.COPIED_BYTES];
+        new SplittableRandom(2).nextBytes(body);
+        serve(Handlers.of(exchange -> {
+            try (ResponseSink sink = exchange.begin(OK, body.length)) {
+                PooledBuffer ready = piece(body, 0, body.length);
+                sink.flush();
+                sink.write(ready);
+                sink.finish();
+            }
+        }));
+        try (RawClient client = server.connect()) {
+            for (int answer = 0; answer < 100; answer++) {
+                assertThat(Arrays.mismatch(client.send(GET).read().body(), body))
+                        .isEqualTo(-1);
+            }
+        }
+    }
+
+    @Test
     void aClientThatStopsTakingHoldsOneBufferAndIsCutWhenMemoryIsShort() throws Exception {
         CompletableFuture<IOException> failure = new CompletableFuture<>();
         serve(endless(failure, new CompletableFuture<>()));
