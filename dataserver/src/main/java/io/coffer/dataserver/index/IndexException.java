@@ -23,6 +23,10 @@ public final class IndexException extends IOException {
         this.reason = reason;
     }
 
+    static IndexException closed() {
+        return new IndexException(Reason.FAILED, "the index is closed", new IllegalStateException("used after close"));
+    }
+
     public Reason reason() {
         return reason;
     }

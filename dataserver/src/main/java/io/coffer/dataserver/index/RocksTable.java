@@ -149,8 +149,7 @@ final class RocksTable implements IndexTable {
         use.readLock().lock();
         if (closed) {
             use.readLock().unlock();
-            throw new IndexException(
-                    IndexException.Reason.FAILED, "the index is closed", new IllegalStateException("used after close"));
+            throw IndexException.closed();
         }
     }
 

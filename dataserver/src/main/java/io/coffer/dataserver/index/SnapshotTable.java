@@ -28,6 +28,9 @@ final class SnapshotTable implements IndexTable {
     /** Guarded by this. */
     private final TreeMap<byte[], byte[]> entries = new TreeMap<>(Arrays::compareUnsigned);
 
+    /** Guarded by this. */
+    private boolean closed;
+
     private SnapshotTable(FileSystem files) {
         this.files = files;
     }
@@ -65,12 +68,14 @@ final class SnapshotTable implements IndexTable {
     }
 
     @Override
-    public synchronized byte @Nullable [] get(byte[] key) {
+    public synchronized byte @Nullable [] get(byte[] key) throws IndexException {
+        requireOpen();
         return entries.get(key);
     }
 
     @Override
-    public synchronized void write(List<Change> changes) {
+    public synchronized void write(List<Change> changes) throws IndexException {
+        requireOpen();
         for (Change change : changes) {
             byte[] value = change.value();
             if (value == null) {
@@ -85,6 +90,7 @@ final class SnapshotTable implements IndexTable {
     public void scan(byte[] from, Visitor visitor) throws IndexException {
         TreeMap<byte[], byte[]> rest;
         synchronized (this) {
+            requireOpen();
             rest = new TreeMap<>(entries.tailMap(from, true));
         }
         for (Map.Entry<byte[], byte[]> entry : rest.entrySet()) {
@@ -96,6 +102,7 @@ final class SnapshotTable implements IndexTable {
 
     @Override
     public synchronized void flush() throws IndexException {
+        requireOpen();
         try {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             DataOutputStream out = new DataOutputStream(bytes);
@@ -123,8 +130,14 @@ final class SnapshotTable implements IndexTable {
         return new IndexException(reason, "can't " + what + " the index snapshot: " + e.getMessage(), e);
     }
 
+    private void requireOpen() throws IndexException {
+        if (closed) {
+            throw IndexException.closed();
+        }
+    }
+
     @Override
-    public void close() {
-        // Nothing is open.
+    public synchronized void close() {
+        closed = true;
     }
 }

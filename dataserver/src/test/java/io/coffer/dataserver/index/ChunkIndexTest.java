@@ -167,7 +167,10 @@ final class ChunkIndexTest {
         @Test
         void aClosedOneRefuses() {
             index.close();
-            index.close();
+            assertThatThrownBy(() -> index.get(key(1))).hasMessage("the index is closed");
+            assertThatThrownBy(() -> numbers(index, null)).hasMessage("the index is closed");
+            assertThatThrownBy(() -> index.apply(everything())).hasMessage("the index is closed");
+            assertThatThrownBy(index::flush).isInstanceOf(IndexException.class).hasMessage("the index is closed");
         }
     }
 
@@ -179,18 +182,6 @@ final class ChunkIndexTest {
         @Override
         FileSystem files() {
             return RealFileSystem.at(directory);
-        }
-
-        @Test
-        void aCallAfterTheCloseIsAnErrorNotACrash() throws Exception {
-            IndexMemory memory = new IndexMemory(4 << 20);
-            RealFileSystem other = RealFileSystem.at(directory.resolve("other"));
-            ChunkIndex closed = ChunkIndex.open(other, memory);
-            closed.close();
-            assertThatThrownBy(() -> closed.get(key(1))).isInstanceOf(IndexException.class);
-            assertThatThrownBy(() -> closed.apply(everything())).isInstanceOf(IndexException.class);
-            assertThatThrownBy(closed::flush).isInstanceOf(IndexException.class);
-            memory.close();
         }
     }
 
