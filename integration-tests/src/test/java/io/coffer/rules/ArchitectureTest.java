@@ -101,14 +101,12 @@ final class ArchitectureTest {
     }
 
     private static ArchRule module(String module, String... mayUse) {
-        String[] allowed =
-                Arrays.stream(mayUse).map(name -> "io.coffer." + name + "..").toArray(String[]::new);
         return noClasses()
                 .that()
-                .resideInAPackage("io.coffer." + module + "..")
+                .resideInAnyPackage(packages(module))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("io.coffer..")
-                        .and(DescribedPredicate.not(resideInAnyPackage(allowed)))
+                        .and(DescribedPredicate.not(resideInAnyPackage(packages(mayUse))))
                         .as("belong to a module other than %s", List.of(mayUse)));
     }
 
@@ -122,10 +120,10 @@ final class ArchitectureTest {
     void operationsDoNotKnowHowRequestsAreAllowed() {
         check(noClasses()
                 .that()
-                .resideInAPackage("io.coffer.gateway.s3..")
+                .resideInAnyPackage(packages("gateway.s3"))
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("io.coffer.gateway.auth.."));
+                .resideInAnyPackage(packages("gateway.auth")));
     }
 
     /** What a request passes on its way to an operation, and what operations are built from, works without them. */
@@ -133,26 +131,24 @@ final class ArchitectureTest {
     void whatOperationsStandOnDoesNotKnowThem() {
         check(noClasses()
                 .that()
-                .resideInAnyPackage(Stream.of(
-                                "access",
-                                "auth",
-                                "client",
-                                "error",
-                                "form",
-                                "header",
-                                "http",
-                                "json",
-                                "kms",
-                                "payload",
-                                "placement",
-                                "request",
-                                "rewrap",
-                                "xml")
-                        .map(name -> "io.coffer.gateway." + name + "..")
-                        .toArray(String[]::new))
+                .resideInAnyPackage(packages(
+                        "gateway.access",
+                        "gateway.auth",
+                        "gateway.client",
+                        "gateway.error",
+                        "gateway.form",
+                        "gateway.header",
+                        "gateway.http",
+                        "gateway.json",
+                        "gateway.kms",
+                        "gateway.payload",
+                        "gateway.placement",
+                        "gateway.request",
+                        "gateway.rewrap",
+                        "gateway.xml"))
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("io.coffer.gateway.s3.."));
+                .resideInAnyPackage(packages("gateway.s3")));
     }
 
     static Stream<String> libraries() {
@@ -188,7 +184,7 @@ final class ArchitectureTest {
     void stateAndRulesDoNotAskTheWorld() {
         check(classes()
                 .that()
-                .resideInAnyPackage("io.coffer.metaserver.state..", "io.coffer.metaserver.rules..")
+                .resideInAnyPackage(packages("metaserver.state", "metaserver.rules"))
                 .should(notAskTheWorld()));
     }
 
@@ -255,7 +251,13 @@ final class ArchitectureTest {
                 .because("a name should say what the class does"));
     }
 
+    /** The patterns of these packages with their subpackages. Fails if one is missing, because a rule about it would check nothing. */
+    private static String[] packages(String... names) {
+        assertThat(names).allMatch(name -> COFFER.containPackage("io.coffer." + name), "is a package that exists");
+        return Arrays.stream(names).map(name -> "io.coffer." + name + "..").toArray(String[]::new);
+    }
+
     private static void check(ArchRule rule) {
-        rule.allowEmptyShould(true).check(COFFER);
+        rule.check(COFFER);
     }
 }

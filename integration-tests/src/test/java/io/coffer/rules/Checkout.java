@@ -37,7 +37,7 @@ public final class Checkout {
         return here().root;
     }
 
-    /** Files whose path from the root, with {@code /}, satisfies {@code wanted}; sorted. */
+    /** Files whose path from the root, with {@code /}, satisfies {@code wanted}; sorted. Fails if there is none, because a rule would then check nothing. */
     List<Path> files(Predicate<String> wanted) {
         List<Path> found = new ArrayList<>();
         try {
@@ -61,6 +61,9 @@ public final class Checkout {
             });
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+        if (found.isEmpty()) {
+            throw new AssertionError("the files that this rule names are missing");
         }
         found.sort(null);
         return found;

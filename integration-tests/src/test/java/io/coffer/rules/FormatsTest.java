@@ -75,7 +75,7 @@ final class FormatsTest {
                     .filter(FormatsTest::stores)
                     .forEach(call -> storing.add(outermost(user)));
         }
-        assertThat(storing).hasSizeGreaterThan(10);
+        assertThat(storing).hasSizeGreaterThan(10).containsAll(WITHOUT_FORMAT.keySet());
         assertThat(storing.stream()
                         .filter(ours::contains)
                         .filter(name -> !WITHOUT_FORMAT.containsKey(name))
