@@ -32,9 +32,23 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
-# The one change to the stock script: build with a JDK that can, wherever it is installed.
+# The first of two changes to the stock script: build with a JDK that can, wherever it is installed.
 JAVA_HOME="$("$(dirname "$0")/.mvn/find-jdk")" || exit 1
 export JAVA_HOME
+
+# The second one: tell the poms when all modules are verified with their tests (the profile whole-build), which they cannot find out themselves.
+whole=
+for word in "$@"; do
+  case $word in
+  -DskipTests* | -Dmaven.test.skip* | -Dtest=* | -Dit.test=* | -P*unchecked*) whole=no ;;
+  verify) whole=${whole:-yes} ;;
+  clean | -[BeoqUV] | -ntp | -[DP]?*) ;;
+  *) whole=no ;;
+  esac
+done
+if [ "$whole" = yes ] && [ -d .mvn ]; then
+  set -- -Dcoffer.whole "$@"
+fi
 
 # OS specific support.
 native_path() { printf %s\\n "$1"; }

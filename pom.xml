@@ -97,8 +97,12 @@
 
     <!-- What every JVM of ours gets, in tests as in production (see deploy/src/main/launcher/jvm.options). -->
     <coffer.jvm.flags>--add-modules=jdk.incubator.vector --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders</coffer.jvm.flags>
-    <!-- ./coffer sets it on its first run, which wants the program only. -->
+    <!-- Builds that want the program only set it. -->
     <coffer.skipTestCompile>false</coffer.skipTestCompile>
+    <coffer.classes>classes</coffer.classes>
+    <!-- The tags of the tests that run, and whether they take all seeds and rounds (docs/testing.md). -->
+    <coffer.tags>none() | quick</coffer.tags>
+    <coffer.thorough>false</coffer.thorough>
     <!-- Modules with benchmarks set it to false; see the profile bench. -->
     <coffer.bench.skip>true</coffer.bench.skip>
     <coffer.test.heap>768m</coffer.test.heap>
@@ -107,7 +111,6 @@
     <!-- Of the unit tests' JVMs: 1 where compiling well costs more than it gives back, and nothing is done in vectors. -->
     <coffer.test.compiler>4</coffer.test.compiler>
     <skipTests>false</skipTests>
-    <coffer.rules.skip>${skipTests}</coffer.rules.skip>
   </properties>
 
   <dependencyManagement>
@@ -365,6 +368,7 @@
   </dependencyManagement>
 
   <build>
+    <outputDirectory>${project.build.directory}/${coffer.classes}</outputDirectory>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -476,6 +480,10 @@
             <forkCount>${coffer.test.forks}</forkCount>
             <reuseForks>true</reuseForks>
             <trimStackTrace>false</trimStackTrace>
+            <groups>${coffer.tags}</groups>
+            <systemPropertyVariables>
+              <coffer.thorough>${coffer.thorough}</coffer.thorough>
+            </systemPropertyVariables>
             <includes>
               <include>**/*Test.java</include>
               <include>**/*Sim.java</include>
@@ -492,6 +500,10 @@
             <forkCount>1</forkCount>
             <reuseForks>true</reuseForks>
             <trimStackTrace>false</trimStackTrace>
+            <groups>${coffer.tags}</groups>
+            <systemPropertyVariables>
+              <coffer.thorough>${coffer.thorough}</coffer.thorough>
+            </systemPropertyVariables>
             <includes>
               <include>**/*IT.java</include>
             </includes>
@@ -578,13 +590,83 @@
   </build>
   <profiles>
     <profile>
-      <!-- What holds for all modules together fails before the first test of any, where no tests are named. -->
-      <id>rules-first</id>
+      <!-- Continuous integration; .ci/run installs what these tests need. -->
+      <id>ci</id>
+      <properties>
+        <coffer.tags>none() | quick | ci</coffer.tags>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Every test, with all seeds and rounds. -->
+      <id>all</id>
+      <properties>
+        <coffer.tags>none() | any()</coffer.tags>
+        <coffer.thorough>true</coffer.thorough>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A test that is named runs, whatever its tags. -->
+      <id>named-tests</id>
       <activation>
         <property>
-          <name>!test</name>
+          <name>test</name>
         </property>
       </activation>
+      <properties>
+        <coffer.tags>none() | any()</coffer.tags>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <coffer.tags>none() | any()</coffer.tags>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The first build of ./coffer: the program without any check of the code. Its classes lie apart, so that no later build takes them for checked. -->
+      <id>unchecked</id>
+      <properties>
+        <coffer.classes>unchecked-classes</coffer.classes>
+        <coffer.skipTestCompile>true</coffer.skipTestCompile>
+        <skipTests>true</skipTests>
+        <enforcer.skip>true</enforcer.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <proc>none</proc>
+                <showWarnings>false</showWarnings>
+                <compilerArgs combine.self="override">
+                  <arg>--add-modules=jdk.incubator.vector</arg>
+                </compilerArgs>
+                <annotationProcessorPaths combine.self="override"/>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- A verify of all modules, which ./mvnw recognizes. It begins with the house rules and goes on after a failed test; .ci/report, its last step, fails then. -->
+      <id>whole-build</id>
+      <activation>
+        <property>
+          <name>coffer.whole</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.failure.ignore>true</maven.test.failure.ignore>
+        <!-- .ci/rules checks the format. -->
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -599,8 +681,10 @@
                 </goals>
                 <inherited>false</inherited>
                 <configuration>
-                  <skip>${coffer.rules.skip}</skip>
                   <executable>${project.basedir}/.ci/rules</executable>
+                  <arguments>
+                    <argument>-Dmaven.test.failure.ignore</argument>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>

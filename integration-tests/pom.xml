@@ -146,17 +146,6 @@
     </resources>
     <plugins>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- .ci/rules has run them already: a test that is named runs in any case. -->
-          <excludes>
-            <exclude>**/ArchitectureTest.java</exclude>
-            <exclude>**/FormatsTest.java</exclude>
-            <exclude>**/TidyTest.java</exclude>
-          </excludes>
-        </configuration>
-      </plugin>
-      <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <properties>
@@ -182,15 +171,23 @@
 
   <profiles>
     <profile>
-      <!-- For tests that are named, the caches would take longer than they save. -->
-      <id>all-tests</id>
+      <id>whole-build</id>
       <activation>
         <property>
-          <name>!it.test</name>
+          <name>coffer.whole</name>
         </property>
       </activation>
       <build>
         <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <!-- .ci/rules has run them already. -->
+              <excludes>
+                <exclude>io/coffer/rules/*</exclude>
+              </excludes>
+            </configuration>
+          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
@@ -202,7 +199,6 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <skip>${skipTests}</skip>
                   <executable>${project.basedir}/../deploy/target/train</executable>
                   <environmentVariables>
                     <JAVA_HOME>${java.home}</JAVA_HOME>
@@ -213,17 +209,13 @@
                 </configuration>
               </execution>
               <execution>
-                <id>slowest</id>
-                <phase>post-integration-test</phase>
+                <id>report</id>
+                <phase>verify</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <skip>${skipTests}</skip>
-                  <executable>${project.basedir}/../.ci/slowest</executable>
-                  <arguments>
-                    <argument>${maven.build.timestamp}</argument>
-                  </arguments>
+                  <executable>${project.basedir}/../.ci/report</executable>
                 </configuration>
               </execution>
             </executions>

@@ -3,6 +3,7 @@ package io.coffer.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.auth.RequestSigner;
 import io.coffer.gateway.auth.Secret;
 import io.coffer.gateway.http.Header;
@@ -21,12 +22,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** {@code coffer admin} as its own process against a running store: the contract that scripts hold on to. */
 @Isolated("it measures how soon a key is refused")
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 final class AdminIT {
     private static final Duration DISABLED_WITHIN = Duration.ofSeconds(2);
 

@@ -3,6 +3,7 @@ package io.coffer.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.suite.Suite;
 import io.coffer.rules.Checkout;
 import java.io.IOException;
 import java.net.URI;
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -35,6 +37,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** A cluster of processes loses all its metaservers while clients write, and is restored by the commands of docs/operations/restore.md. */
 @OwnCluster
+@Tag(Suite.UPGRADE)
 class ClusterRestoreIT {
     private static final String BUCKET = "kept";
     private static final int CLIENTS = 8;

@@ -1,5 +1,6 @@
 package io.coffer.it;
 
+import io.coffer.deploy.admin.InProcessAdmin;
 import io.coffer.rules.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,9 @@ public final class CofferCommand {
     /** A process that lives for a minute would spend half of its time on compiling well what it soon needs no more, and a fifth of its start on compiling at all. */
     public static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5";
 
+    private static final Map<String, String> ROOT_KEY = Map.of(
+            "COFFER_ROOT_ACCESS_KEY", StoreProcess.ACCESS_KEY, "COFFER_ROOT_SECRET_KEY", StoreProcess.SECRET_KEY);
+
     private CofferCommand() {}
 
     /** Where the program is. */
@@ -33,8 +37,7 @@ public final class CofferCommand {
     /** A process of it that isn't started yet; those that it starts have its environment. */
     static ProcessBuilder process(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().put("COFFER_ROOT_ACCESS_KEY", StoreProcess.ACCESS_KEY);
-        builder.environment().put("COFFER_ROOT_SECRET_KEY", StoreProcess.SECRET_KEY);
+        builder.environment().putAll(ROOT_KEY);
         builder.environment().put(JAVA_OPTS, SHORT_LIVED);
         return builder;
     }
@@ -84,11 +87,11 @@ public final class CofferCommand {
         }
     }
 
-    /** {@code ./coffer admin … --json}, asked of a process that serves the admin interface. */
+    /** {@code ./coffer admin … --json}, asked of a process that serves the admin interface. The command runs in this JVM. */
     public static JsonNode admin(String url, String... arguments) throws IOException, InterruptedException {
-        List<String> all = new ArrayList<>(List.of("admin", "--admin", url, "--json"));
+        List<String> all = new ArrayList<>(List.of("--admin", url, "--json"));
         all.addAll(List.of(arguments));
-        String answer = run(all.toArray(String[]::new));
+        String answer = InProcessAdmin.run(ROOT_KEY, all.toArray(String[]::new));
         return answer.isBlank()
                 ? JsonMapper.shared().nullNode()
                 : JsonMapper.shared().readTree(answer);

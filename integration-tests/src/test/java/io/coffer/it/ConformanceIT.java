@@ -3,6 +3,7 @@ package io.coffer.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.rules.Checkout;
 import java.io.IOException;
 import java.net.URI;
@@ -23,6 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
@@ -34,6 +36,7 @@ import tools.jackson.databind.JsonNode;
  * internal error. Skipped unless {@code S3_TESTS_CHECKOUT} names a checkout of them.
  */
 @OwnStore
+@Tag(Suite.COUNTERPARTS)
 class ConformanceIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(60);
 

@@ -2,6 +2,7 @@ package io.coffer.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import java.nio.file.Files;
@@ -11,12 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** A delivery host of a real process, with the command line and a cache on disk. */
 @OwnStore
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 final class DeliveryIT {
     private static final String HOST = "films.cdn.example.test";
 

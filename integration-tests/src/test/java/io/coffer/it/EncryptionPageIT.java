@@ -2,6 +2,7 @@ package io.coffer.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.store.Store;
 import io.coffer.rules.Checkout;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -22,6 +24,8 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
 /** Does what {@code docs/operations/encryption.md} says, in its words. */
 @OwnStore
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class EncryptionPageIT {
     private static final String BODY = "the backup server's secret";
 

@@ -3,6 +3,7 @@ package io.coffer.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.store.Store;
 import java.io.File;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -26,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  * starting another cluster would take longer than that.
  */
 @OwnCluster
+@Tag(Suite.CLUSTER)
 class ErasureCodingPageIT {
     private static final String GATEWAY = "gateway-1";
 

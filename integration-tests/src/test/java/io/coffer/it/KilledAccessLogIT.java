@@ -2,6 +2,7 @@ package io.coffer.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.store.Store;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,11 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The access log of a process that is stopped has every line, and that of one that is killed has all that had left its memory. */
 @OwnStore
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class KilledAccessLogIT {
     private static final int REQUESTS = 60;
 

@@ -2,6 +2,7 @@ package io.coffer.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -18,6 +20,8 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
 /** A store that is killed in the middle of wrapping data keys anew goes on when it is started again. */
 @OwnStore
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class KilledRewrapIT {
     private static final int OBJECTS = 60;
 

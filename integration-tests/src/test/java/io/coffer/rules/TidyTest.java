@@ -1,7 +1,6 @@
 package io.coffer.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +44,9 @@ final class TidyTest {
     /** A class in a page of the documentation, alone or with one of its members. */
     private static final Pattern CLASS_AND_MEMBER = Pattern.compile("`([A-Z]\\w*[a-z]\\w*)(?:\\.(\\w+))?`");
 
+    private static final Pattern OWN_PROCESSES = Pattern.compile("(?m)^@(OwnStore|OwnCluster|Isolated)\\b");
+    private static final Pattern GROUP = Pattern.compile("(?m)^@[\\w.]*Tag\\(Suite\\.(?!QUICK|CI)");
+
     private static final String OPERATIONS = "gateway/src/main/java/io/coffer/gateway/s3/operation/";
 
     /** The one source outside our packages: decision 0038. */
@@ -70,6 +72,8 @@ final class TidyTest {
 
     @Test
     void everyPackageHasTheSentenceThatTheTableGivesIt() {
+        assertThat(checkout.files(name -> name.endsWith(REPLACED_LIBRARY_CLASS)))
+                .hasSize(1);
         Map<String, PackageTable.Row> rows = PackageTable.of(checkout).rows();
         Set<String> withoutSources = new TreeSet<>(rows.keySet());
         List<String> wrong = new ArrayList<>();
@@ -187,7 +191,6 @@ final class TidyTest {
 
     @Test
     void everyOperationHasAnIntegrationTest() {
-        assumeTrue(isServing(), "the gateway has no catalogue of operations yet");
         Set<String> tests =
                 checkout.files(name -> name.startsWith("integration-tests/") && name.endsWith("IT.java")).stream()
                         .map(file -> file.getFileName().toString())
@@ -205,9 +208,19 @@ final class TidyTest {
         assertThat(untested).as("operations without an <Operation>IT").isEmpty();
     }
 
+    /** A run without such a class stays short, and each of them has a command that runs it. */
+    @Test
+    void everyTestWithItsOwnProcessesIsInASlowGroup() {
+        assertThat(checkout.files(name -> name.endsWith("IT.java")))
+                .filteredOn(test -> OWN_PROCESSES.matcher(Checkout.read(test)).find())
+                .isNotEmpty()
+                .filteredOn(test -> !GROUP.matcher(Checkout.read(test)).find())
+                .as("tests that start a store or a cluster and have no tag of a group of Suite")
+                .isEmpty();
+    }
+
     @Test
     void everyS3ErrorIsAnsweredSomewhere() {
-        assumeTrue(isServing(), "the gateway has no catalogue of operations yet");
         Path catalogue = checkout.root.resolve("gateway/src/main/java/io/coffer/gateway/error/RequestError.java");
         String code = checkout.mainSources().stream()
                 .filter(source -> !source.equals(catalogue))
@@ -225,10 +238,5 @@ final class TidyTest {
                                 .find()))
                 .as("S3 errors that nothing answers")
                 .isEmpty();
-    }
-
-    /** Whether the gateway is wired: before that, operations and errors are allowed to wait for one another. */
-    private boolean isServing() {
-        return Files.exists(checkout.root.resolve("gateway/src/main/java/io/coffer/gateway/OperationCatalog.java"));
     }
 }

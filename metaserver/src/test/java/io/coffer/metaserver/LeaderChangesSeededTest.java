@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.suite.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ final class LeaderChangesSeededTest {
     private static final int KEYS = 3;
     private static final int RESTARTS = 3;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.one();
     private final List<VersionHistory> histories = new ArrayList<>();
     private volatile boolean stopping;
 

@@ -11,6 +11,7 @@ import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultRule;
 import io.coffer.common.io.fault.FaultyFileSystem;
+import io.coffer.common.suite.Seeds;
 import io.coffer.common.time.ManualTime;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Backups are made and deleted on a disk that fails at every step in turn: what was told to be there is, what lists is whole, and the next one works. */
 final class BackupCrashTest {
-    private static final long SEED = Long.getLong("seed", System.nanoTime());
+    private static final long SEED = Seeds.one();
 
     /** What was done before the disk failed, and what has to be there. */
     private static final class Life {

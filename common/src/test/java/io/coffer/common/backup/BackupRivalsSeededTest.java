@@ -5,6 +5,7 @@ import static io.coffer.common.backup.TestEnvironment.backUp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.io.fault.CrashableFileSystem;
+import io.coffer.common.suite.Seeds;
 import io.coffer.common.time.ManualTime;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * lists afterwards is whole.
  */
 final class BackupRivalsSeededTest {
-    private static final long SEED = Long.getLong("seed", System.nanoTime());
+    private static final long SEED = Seeds.one();
 
     private interface Deed {
         /** Returns the backup that it made, or nothing. */

@@ -10,6 +10,7 @@ import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.chunk.wire.OutboundFrame;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.io.fault.CrashableFileSystem;
+import io.coffer.common.suite.Seeds;
 import io.coffer.dataserver.chunk.OpenStore;
 import io.coffer.proto.rpc.ChunkMessages;
 import io.netty.buffer.ByteBuf;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Callers that speak the protocol badly, or say nonsense in it. */
 final class ServerConnectionSeededTest {
-    private static final long SEED = Long.getLong("seed", System.nanoTime());
+    private static final long SEED = Seeds.one();
     private static final int ROUNDS = 400;
 
     private static byte[] frame(FrameType type, int stream, @Nullable MessageLite head, byte[] body) {

@@ -5,6 +5,7 @@ import static io.coffer.gateway.auth.AuthFixture.NOW;
 import static io.coffer.gateway.auth.AuthFixture.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Seeds;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.UriEncoding;
 import io.coffer.gateway.http.Header;
@@ -28,7 +29,7 @@ final class AuthenticatorSeededTest {
     private static final String ALPHABET =
             "abcXYZ019 \t,;:=/+%&?-_.~\u00e9\"'<>\\|AWS4-HMAC-SHA256CredentialSignedHeadersSignature";
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.one();
     private final SplittableRandom random = new SplittableRandom(seed);
     private final Authenticator authenticator = AuthFixture.authenticator(AuthSettings.DEFAULT.withSigV2(SigV2.TRUE));
     private final RequestSigner signer = new RequestSigner(ACCESS_KEY, Secret.of(SECRET), "us-east-1", "s3");

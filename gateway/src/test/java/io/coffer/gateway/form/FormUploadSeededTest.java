@@ -2,6 +2,7 @@ package io.coffer.gateway.form;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Seeds;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.payload.ObjectBody;
@@ -33,7 +34,7 @@ class FormUploadSeededTest {
         "\0"
     };
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.one();
     private final SplittableRandom random = new SplittableRandom(seed);
 
     private record Decoded(Map<String, String> fields, byte[] file) {}

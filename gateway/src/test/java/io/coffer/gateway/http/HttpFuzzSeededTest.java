@@ -3,6 +3,7 @@ package io.coffer.gateway.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -45,7 +46,7 @@ class HttpFuzzSeededTest {
         "A:" + "b".repeat(500) + "\r\n"
     };
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.one();
 
     private static byte[] request(SplittableRandom random) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -2,6 +2,7 @@ package io.coffer.gateway.payload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Seeds;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import java.io.ByteArrayOutputStream;
@@ -15,7 +16,7 @@ class ChunkedBodySeededTest {
     private static final String SEED_SIGNATURE = "ab".repeat(32);
     private static final int ROUNDS = 3000;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.one();
 
     private record Case(byte[] data, byte[] framed, PayloadCheck check, Headers headers) {}
 

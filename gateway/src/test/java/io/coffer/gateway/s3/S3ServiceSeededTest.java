@@ -2,6 +2,7 @@ package io.coffer.gateway.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Seeds;
 import io.coffer.gateway.auth.AuthFixture;
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
@@ -102,7 +103,7 @@ final class S3ServiceSeededTest {
             "99999999999999999999",
             "\u00ff\u0000");
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.one();
     private final SplittableRandom random = new SplittableRandom(seed);
 
     @AutoClose

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.suite.Seeds;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.TagSet;
@@ -98,7 +99,7 @@ class RequestDocumentsTest {
 
     @Test
     void survivesMutatedDocuments() {
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Seeds.one();
         Random random = new Random(seed);
         byte[] valid =
                 ("<?xml version=\"1.0\" encoding=\"UTF-8\"?><Delete xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">"

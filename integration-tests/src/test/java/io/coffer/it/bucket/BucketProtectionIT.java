@@ -2,6 +2,7 @@ package io.coffer.it.bucket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
@@ -14,12 +15,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** A store of eight directories chooses a code by itself, buckets choose other policies, and all of that outlasts the loss of a disk. */
 @OwnStore
+@Tag(Suite.STORAGE)
 class BucketProtectionIT {
     private static final String HEADER = "x-coffer-protection";
     private static final Map<String, String> EXPECTED =

@@ -3,6 +3,7 @@ package io.coffer.it.bucket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.Store;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -31,6 +33,8 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** What rules let go goes from a running store, in which a day takes a second. */
 @OwnStore
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class LifecycleIT {
     private static final Duration LONG = Duration.ofSeconds(60);
 

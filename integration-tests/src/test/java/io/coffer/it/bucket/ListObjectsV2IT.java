@@ -3,6 +3,7 @@ package io.coffer.it.bucket;
 import static io.coffer.it.store.S3Assertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Seeds;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
@@ -81,7 +82,7 @@ class ListObjectsV2IT {
 
     @Test
     void anyPrefixAndDelimiterMeansWhatAModelSays() {
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Seeds.one();
         Random random = new Random(seed);
         TreeSet<String> keys = new TreeSet<>(BYTES);
         while (keys.size() < 120) {

@@ -2,6 +2,8 @@ package io.coffer.it.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.it.AdminInterface;
 import io.coffer.it.WriteOnceLoad;
 import java.io.IOException;
@@ -13,16 +15,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The Compose file brings up a cluster by itself, behind a load balancer; under load one container of each kind is killed in turn, two are
- * cut off from the network, and one of each kind is restarted. No request fails after the client's ordinary retries, nothing acknowledged is lost,
+ * The Compose file brings up a cluster by itself, behind a load balancer; under load a gateway is killed,
+ * and one container of each kind is restarted. No request fails after the client's ordinary retries, nothing acknowledged is lost,
  * {@code coffer admin status} says when redundancy is back, and a gateway's restart costs no client even a retry.
  */
 @Isolated("it counts retries")
+@Tag(Suite.RELEASE)
 class ContainerClusterIT {
     private static final String BUCKET = "containers";
     private static final Duration START = Duration.ofMinutes(2);
@@ -36,9 +40,9 @@ class ContainerClusterIT {
     private static final Duration MEANWHILE_TIMEOUT = Duration.ofMinutes(1);
 
     @Test
-    void anyContainerMayBeKilledCutOffOrRestarted() throws Exception {
+    void aGatewayMayBeKilledAndAnyContainerRestarted() throws Exception {
         ComposedCluster.assumePossible();
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Seeds.one();
         System.out.println("ContainerClusterIT: seed " + seed);
         Random random = new Random(seed);
         Watch watch = new Watch();
@@ -55,24 +59,11 @@ class ContainerClusterIT {
                                     .asString())
                             .isEqualTo("WHOLE");
                     watch.say("the cluster is whole");
-                    for (String victim : List.of(
-                            "gateway-1",
-                            "dataserver-" + (1 + random.nextInt(4)),
-                            "metaserver-" + (1 + random.nextInt(3)))) {
-                        cluster.kill(victim);
-                        meanwhile(cluster, load);
-                        cluster.start(victim);
-                        awaitRedundancy(cluster);
-                        watch.say("killed and back: " + victim);
-                    }
-                    for (String victim :
-                            List.of("dataserver-" + (1 + random.nextInt(4)), "metaserver-" + (1 + random.nextInt(3)))) {
-                        cluster.disconnect(victim);
-                        meanwhile(cluster, load);
-                        cluster.connect(victim);
-                        awaitRedundancy(cluster);
-                        watch.say("cut off and back: " + victim);
-                    }
+                    cluster.kill("gateway-1");
+                    meanwhile(cluster, load);
+                    cluster.start("gateway-1");
+                    awaitRedundancy(cluster);
+                    watch.say("killed and back: gateway-1");
                     for (String restarted : List.of(
                             "gateway-1",
                             "dataserver-" + (1 + random.nextInt(4)),

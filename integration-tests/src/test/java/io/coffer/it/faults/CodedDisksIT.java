@@ -3,6 +3,7 @@ package io.coffer.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.AdminInterface;
 import io.coffer.it.KnownObjects;
 import io.coffer.it.LoopFileSystem;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -29,6 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Disks that go wrong under a running store of one process with six directories and {@code ec-4+2}. */
 @OwnStore
+@Tag(Suite.STORAGE)
 class CodedDisksIT {
     private static final int DISKS = 6;
     private static final Duration SOON = Duration.ofSeconds(90);

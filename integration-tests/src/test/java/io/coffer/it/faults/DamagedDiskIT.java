@@ -2,6 +2,7 @@ package io.coffer.it.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.deploy.admin.AdminClient;
 import io.coffer.deploy.admin.AdminFailure;
 import io.coffer.it.OwnStore;
@@ -26,6 +27,7 @@ import java.util.Random;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -40,6 +42,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Damage below a store that is down is found when it is up again: never wrong bytes, and with two copies no error either. */
 @OwnStore
+@Tag(Suite.STORAGE)
 class DamagedDiskIT {
     private static final String BUCKET = "damaged";
     private static final int[] SIZES = {20_000, 64 << 10, (64 << 10) + 1, 1_000_000, 9_000_000};

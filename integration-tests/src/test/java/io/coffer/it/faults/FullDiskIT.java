@@ -3,6 +3,7 @@ package io.coffer.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.LoopFileSystem;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
@@ -20,6 +21,7 @@ import java.util.Random;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -33,6 +35,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** A disk that is full, by the store's own doing or by somebody else's. */
 @OwnStore
+@Tag(Suite.STORAGE)
 class FullDiskIT {
     private static final String BUCKET = "full";
     private static final int MEBIBYTES = 256;

@@ -2,6 +2,7 @@ package io.coffer.it.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.ClusterProcesses;
 import io.coffer.it.LoopFileSystem;
 import io.coffer.it.OwnCluster;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -30,6 +32,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** One of three metaservers, whose disk somebody else fills: the other two go on, and it does so too when there is room. */
 @OwnCluster
+@Tag(Suite.CLUSTER)
 class FullMetaserverIT {
     /** In front of a client's number. So many buckets are in each group, whoever leads it. */
     private static final String BUCKET = "full-";

@@ -3,6 +3,7 @@ package io.coffer.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +32,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** A store of one process with several directories loses the first one, and nothing else: the others have all metadata, too. */
 @OwnStore
+@Tag(Suite.STORAGE)
 class LostDirectoryIT {
     private static final String BUCKET = "kept";
 

@@ -2,6 +2,7 @@ package io.coffer.it.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.LoopFileSystem;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -29,6 +31,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** One of three disks goes away under the store: clients notice nothing, and it takes part again after a start with it. */
 @OwnStore
+@Tag(Suite.STORAGE)
 class LostDiskIT {
     private static final String BUCKET = "lost";
     private static final int MEBIBYTES = 256;

@@ -2,6 +2,7 @@ package io.coffer.it.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -27,6 +29,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** A store whose metadata are missing, or an old copy, doesn't start, and changes nothing. A new one is founded as a whole or not at all. */
 @OwnStore
+@Tag(Suite.STORAGE)
 class LostMetadataIT {
     private static final Duration END = Duration.ofSeconds(60);
     private static final String BUCKET = "kept";

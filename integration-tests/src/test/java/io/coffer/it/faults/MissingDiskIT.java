@@ -3,6 +3,7 @@ package io.coffer.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.deploy.admin.AdminClient;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -32,6 +34,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Disks of a one-process store that aren't mounted at a start, come back, are replaced, or are added later. */
 @OwnStore
+@Tag(Suite.STORAGE)
 class MissingDiskIT {
     private static final String BUCKET = "kept";
     private static final int LENGTH = 100_000;

@@ -3,8 +3,10 @@ package io.coffer.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.suite.Suite;
 import io.coffer.deploy.admin.AdminCommand;
 import io.coffer.deploy.node.RestoreCommand;
+import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import io.coffer.rules.Checkout;
 import java.io.IOException;
@@ -26,6 +28,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -39,6 +42,8 @@ import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** A store of one process loses its metadata, and gets them back from a backup that was made while clients wrote. Commands as docs/operations have them. */
+@OwnStore
+@Tag(Suite.UPGRADE)
 class RestoreIT {
     private static final String BUCKET = "kept";
     private static final int CLIENTS = 8;

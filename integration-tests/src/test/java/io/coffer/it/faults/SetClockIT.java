@@ -3,6 +3,7 @@ package io.coffer.it.faults;
 import static io.coffer.it.store.S3Assertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import java.net.URI;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -24,6 +26,7 @@ import software.amazon.awssdk.services.s3.model.ObjectLockMode;
 
 /** Clocks of hosts are set, by somebody who wants to be rid of a locked version, or because they were wrong. */
 @OwnStore
+@Tag(Suite.STORAGE)
 class SetClockIT {
     private static final Duration RETAINED = Duration.ofMinutes(8);
 

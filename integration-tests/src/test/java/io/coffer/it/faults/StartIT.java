@@ -2,6 +2,7 @@ package io.coffer.it.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import java.io.IOException;
@@ -13,11 +14,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts that must fail say why in one line and exit with 1, or 2 for wrong usage; nothing is changed. */
 @OwnStore
+@Tag(Suite.STORAGE)
 class StartIT {
     private static final Duration END = Duration.ofSeconds(60);
 

@@ -2,6 +2,7 @@ package io.coffer.it.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.RawResponse;
@@ -19,11 +20,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What clients see of a Vault that keeps the root key and is in trouble while a gateway starts. */
 @OwnStore
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class VaultOutageIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Pattern AVAILABLE = Pattern.compile("\ncoffer_s3_requests_available ([0-9.]+)");

@@ -2,6 +2,7 @@ package io.coffer.it.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Seeds;
 import io.coffer.it.store.RawRequest;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
@@ -158,7 +159,7 @@ class RandomRequestsIT {
 
     @Test
     void nothingThatAClientSaysIsTheServersFault() {
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Seeds.one();
         Random random = new Random(seed);
         String bucket = store.newBucket();
         String untouched = store.newBucket();

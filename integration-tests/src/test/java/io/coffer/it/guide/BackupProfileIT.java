@@ -2,15 +2,18 @@ package io.coffer.it.guide;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The profile for targets of backup software. */
 @OwnStore
+@Tag(Suite.COUNTERPARTS)
 class BackupProfileIT {
     @TempDir
     static Path directory;

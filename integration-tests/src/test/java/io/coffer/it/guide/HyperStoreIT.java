@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.amazonaws.services.s3.model.CannedAccessControlList;
 import com.amazonaws.services.s3.model.GroupGrantee;
+import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Cloudian's overview of S3 and HyperStore, with the features that it lists for the product. */
 @OwnStore
+@Tag(Suite.COUNTERPARTS)
 class HyperStoreIT {
     @TempDir
     static Path directory;

@@ -3,11 +3,13 @@ package io.coffer.it.guide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.amazonaws.services.s3.AmazonS3ClientBuilder;
+import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kontenum's guide: both signature versions, both styles of host names, and no reading through S3. */
 @OwnStore
+@Tag(Suite.COUNTERPARTS)
 class KontenumIT {
     @TempDir
     static Path directory;

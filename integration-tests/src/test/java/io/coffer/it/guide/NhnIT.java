@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.amazonaws.services.s3.AmazonS3;
 import com.amazonaws.services.s3.model.GetObjectRequest;
+import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** NHN Cloud's guide: keys from Keystone, a host for each region, and answers in the shape of OpenStack Swift. */
 @OwnStore
+@Tag(Suite.COUNTERPARTS)
 class NhnIT {
     @TempDir
     static Path directory;

@@ -3,10 +3,12 @@ package io.coffer.it.guide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.amazonaws.services.s3.model.CannedAccessControlList;
+import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -16,6 +18,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** Qencode's guide: private buckets over HTTPS only, stricter names, no checksum headers, and a CDN for direct links. */
 @OwnStore
+@Tag(Suite.COUNTERPARTS)
 class QencodeIT {
     @TempDir
     static Path directory;

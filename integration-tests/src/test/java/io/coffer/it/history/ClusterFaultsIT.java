@@ -2,6 +2,7 @@ package io.coffer.it.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.ClusterProcesses;
 import io.coffer.it.LoopFileSystem;
 import io.coffer.it.OwnCluster;
@@ -17,11 +18,14 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Breaks the processes of a cluster, and their disks, under load. The tests share the cluster, and each leaves it whole. */
 @OwnCluster
+@Tag(Suite.CLUSTER)
+@Tag(Suite.CI)
 class ClusterFaultsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -101,11 +105,11 @@ class ClusterFaultsIT {
     @Test
     void processesMayBeKilledAlsoOneOfEachKindInARow() throws Exception {
         load("kill");
-        history.pause(2, 2);
+        history.awaitProgress();
         String gateway = history.pick(cluster.names("gateway"));
         history.say("kill " + gateway);
         cluster.kill(gateway);
-        history.pause(3, 3);
+        history.awaitProgress();
         cluster.restart(gateway);
 
         String dataserver = history.pick(cluster.names("dataserver"));
@@ -113,13 +117,14 @@ class ClusterFaultsIT {
         String frozen = history.pick(cluster.names("gateway"));
         history.say("kill " + dataserver);
         cluster.kill(dataserver);
-        history.pause(1, 1);
+        history.awaitSomeProgress();
         history.say("kill " + leader + ", which leads the system group");
         cluster.kill(leader);
-        history.pause(1, 1);
+        history.awaitSomeProgress();
         history.say("freeze " + frozen);
         cluster.freeze(frozen);
-        history.pause(6, 4);
+        awaitNodesDown(3, frozen);
+        history.awaitSomeProgress();
         cluster.thaw(frozen);
         cluster.restart(leader);
         cluster.restart(dataserver);
@@ -129,7 +134,7 @@ class ClusterFaultsIT {
     @Test
     void processesMayBeRestartedOneAfterTheOtherWithoutAPause() throws Exception {
         load("restarts");
-        history.pause(1, 1);
+        history.awaitProgress();
         for (String role : List.of("metaserver", "dataserver", "gateway")) {
             for (String name : cluster.names(role).subList(0, 2)) {
                 history.say("restart " + name);
@@ -142,21 +147,21 @@ class ClusterFaultsIT {
     @Test
     void oneOfEachKindMayFreezeForHalfAMinute() throws Exception {
         load("freeze");
-        history.pause(1, 1);
+        history.awaitProgress();
         List<String> frozen = Stream.of("dataserver", "metaserver", "gateway")
                 .map(role -> history.pick(cluster.names(role)))
                 .toList();
         for (String name : frozen) {
             history.say("freeze " + name);
             cluster.freeze(name);
-            history.pause(2, 1);
+            history.awaitSomeProgress();
         }
-        history.pause(27, 1);
+        history.endure(Duration.ofSeconds(30));
         for (String name : frozen) {
             cluster.thaw(name);
         }
         history.say("thawed");
-        history.pause(2, 2);
+        history.awaitProgress();
         judge();
     }
 
@@ -164,7 +169,7 @@ class ClusterFaultsIT {
     void disksMayFillUpFailAndTurnReadOnly() throws Exception {
         LoopFileSystem.assumePossible(LoopFileSystem.Kind.EXT4);
         load("disks");
-        history.pause(1, 1);
+        history.awaitProgress();
         for (Trouble trouble : Trouble.values()) {
             String name = "dataserver-" + (trouble.ordinal() + 1);
             LoopFileSystem files = FILE_SYSTEMS.get(trouble.ordinal());
@@ -173,7 +178,7 @@ class ClusterFaultsIT {
                 case FULL -> {
                     Path other = files.fill();
                     awaitHealthyDisks(DATASERVERS - 1);
-                    history.pause(3, 2);
+                    history.awaitProgress();
                     Files.delete(other);
                 }
                 case IO_ERRORS -> {
@@ -201,6 +206,15 @@ class ClusterFaultsIT {
         cluster.restart(name);
     }
 
+    private static void awaitNodesDown(int count, String frozenGateway) {
+        int other = 1 - cluster.names("gateway").indexOf(frozenGateway);
+        Awaitility.await(count + " nodes are down")
+                .atMost(SOON)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptions()
+                .until(() -> cluster.adminStatus(other).path("nodesDown").asInt() == count);
+    }
+
     /** Also: {@code admin status} says so. */
     private void awaitHealthyDisks(int count) {
         Awaitility.await(count + " healthy disks")
@@ -225,7 +239,7 @@ class ClusterFaultsIT {
     @Test
     void metaserversMayLoseTheirMetadataOneAfterTheOther() throws Exception {
         load("lost-metadata");
-        history.pause(1, 1);
+        history.awaitProgress();
         // The first one founded the cluster: it must not found it once more.
         for (String name : cluster.names("metaserver").subList(0, 2)) {
             history.say("kill " + name + " and delete its metadata");
@@ -238,7 +252,7 @@ class ClusterFaultsIT {
         String third = cluster.names("metaserver").getLast();
         history.say("kill " + third);
         cluster.kill(third);
-        history.pause(3, 2);
+        history.awaitProgress();
         cluster.restart(third);
         judge();
     }
@@ -264,18 +278,21 @@ class ClusterFaultsIT {
         Path disk = cluster.directory(name).resolve("disk-1");
         Path image = directory.resolve("image");
         load("old-disk");
-        history.pause(2, 2);
+        history.awaitProgress();
         cluster.stop(name);
         history.say("copied the disk of " + name);
         copy(disk, image);
         cluster.restart(name);
-        history.pause(5, 3);
+        // The copy misses these writes and deletions.
+        for (int i = 0; i < 4; i++) {
+            history.awaitProgress();
+        }
         cluster.stop(name);
         history.say(name + " returns with the copy");
         delete(disk);
         Files.move(image, disk);
         cluster.restart(name);
-        history.pause(1, 1);
+        history.awaitProgress();
         judge();
     }
 

@@ -3,6 +3,7 @@ package io.coffer.it.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.suite.Seeds;
 import java.net.URI;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -11,8 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -33,6 +33,11 @@ public final class ClusterHistory {
     private static final int SMALL = 4_000;
     private static final int MOST_UNANSWERED = 200;
 
+    /** The answers that a client gets between two steps of a test. */
+    private static final int PROGRESS = 8;
+
+    private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(2);
+
     private final History history = new History();
     private final String test;
     private final String bucket;
@@ -46,7 +51,7 @@ public final class ClusterHistory {
         this.keys = keys;
         this.test = test;
         this.bucket = test.toLowerCase(Locale.ROOT);
-        this.seed = Long.getLong("seed", System.nanoTime());
+        this.seed = Seeds.one();
         this.random = new Random(seed);
         this.gateways = gateways;
         System.out.println(test + ": seed " + seed);
@@ -92,10 +97,33 @@ public final class ClusterHistory {
                 + load.longestRecently().toMillis() + " ms)");
     }
 
-    /** Lets the clients go on for a while. */
-    public void pause(int seconds, int upTo) throws InterruptedException {
-        long millis = TimeUnit.SECONDS.toMillis(seconds) + random.nextInt((int) TimeUnit.SECONDS.toMillis(upTo));
-        assertThat(new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS)).isFalse();
+    /** Waits until every client has got some more answers. */
+    public void awaitProgress() {
+        awaitProgressOf(load.answers().length);
+    }
+
+    /** The same while a gateway is silent: its clients wait for their timeout, so one other client is enough. */
+    void awaitSomeProgress() {
+        awaitProgressOf(1);
+    }
+
+    private void awaitProgressOf(int clients) {
+        long[] before = load.answers();
+        Awaitility.await(clients + " clients get answers")
+                .atMost(PROGRESS_TIMEOUT)
+                .failFast(() -> assertThat(load.failures()).isEmpty())
+                .until(() -> {
+                    long[] now = load.answers();
+                    return IntStream.range(0, now.length)
+                                    .filter(client -> now[client] - before[client] >= PROGRESS)
+                                    .count()
+                            >= clients;
+                });
+    }
+
+    /** Lets a fault last, where its duration is the subject of the test. */
+    void endure(Duration duration) throws InterruptedException {
+        Thread.sleep(duration);
     }
 
     String pick(List<String> names) {

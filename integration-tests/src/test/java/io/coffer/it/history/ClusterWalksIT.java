@@ -2,6 +2,7 @@ package io.coffer.it.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.JoinedCluster;
 import io.coffer.it.LoopbackHosts;
 import io.coffer.it.OwnCluster;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -26,6 +28,7 @@ import tools.jackson.databind.JsonNode;
  * clock that is off, by an hour or by months, which nobody may notice.
  */
 @OwnCluster
+@Tag(Suite.CLUSTER)
 class ClusterWalksIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -71,7 +74,7 @@ class ClusterWalksIT {
             history = ClusterHistory.start("ClusterWalksIT", cluster.gateways());
             try {
                 othersTakeOver();
-                history.pause(2, 1);
+                history.awaitProgress();
                 addAndEmptyADataserver();
                 replaceALostDataserver();
                 replaceAMetaserver();
@@ -159,13 +162,18 @@ class ClusterWalksIT {
 
     /** Whoever leads next, its host's clock may be off. */
     private void othersTakeOver() throws Exception {
-        history.pause(8, 4);
+        history.awaitProgress();
         String leader = "metaserver-" + (history.answered() % 2 == 0 ? 1 : 3);
         history.say("kill " + leader);
         cluster.kill(leader);
-        history.pause(8, 4);
+        Awaitility.await("the others notice")
+                .atMost(SOON)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptions()
+                .until(() -> cluster.adminStatus(0).path("nodesDown").asInt() == 1);
+        history.awaitProgress();
         cluster.restart(leader);
-        history.pause(2, 2);
+        history.awaitProgress();
         awaitWhole();
     }
 

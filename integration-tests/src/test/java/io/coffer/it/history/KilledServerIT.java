@@ -2,6 +2,8 @@ package io.coffer.it.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import java.nio.file.Path;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,17 +20,19 @@ import org.junit.jupiter.api.io.TempDir;
  * included, and every object whole. The seed is printed and replays with {@code -Dseed=}.
  */
 @OwnStore
+@Tag(Suite.STORAGE)
+@Tag(Suite.QUICK)
 class KilledServerIT {
     private static final String BUCKET = "history";
     private static final int CLIENTS = 8;
-    private static final int KILLS = Integer.getInteger("coffer.kills", 8);
+    private static final int KILLS = Integer.getInteger("coffer.kills", Suite.share(8));
 
     private final History history = new History();
 
     @Test
     void noAcknowledgedWriteIsLostOrTornWhenTheServerIsKilled(@TempDir Path first, @TempDir Path second)
             throws Exception {
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Seeds.one();
         System.out.println("KilledServerIT: seed " + seed);
         Random random = new Random(seed);
         List<Path> directories = List.of(first, second);

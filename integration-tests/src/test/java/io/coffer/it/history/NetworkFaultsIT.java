@@ -1,17 +1,21 @@
 package io.coffer.it.history;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.HostNetwork;
 import io.coffer.it.JoinedCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Cuts the hosts of a cluster off, both ways and one way, makes their links lossy and slow, under load. */
 @Isolated("it measures how long clients wait")
+@Tag(Suite.CLUSTER)
 class NetworkFaultsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -55,6 +59,19 @@ class NetworkFaultsIT {
         };
 
         abstract void make(HostNetwork network, int host) throws IOException;
+
+        /** Whether the others must take the host for down. */
+        boolean isolates() {
+            return this != LOSSY && this != SLOW;
+        }
+    }
+
+    private static void awaitNodesDown(JoinedCluster cluster, int gateway, int count) {
+        Awaitility.await(count + " nodes are down")
+                .atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptions()
+                .until(() -> cluster.adminStatus(gateway).path("nodesDown").asInt() == count);
     }
 
     @Test
@@ -65,16 +82,21 @@ class NetworkFaultsIT {
             cluster.admin(0, ClusterHistory.CREATE_CODED_POLICY);
             ClusterHistory history = ClusterHistory.startHalfCoded("NetworkFaultsIT", cluster.gateways());
             try {
-                history.pause(3, 2);
+                history.awaitProgress();
                 for (Trouble trouble : Trouble.values()) {
                     for (String role : List.of("dataserver", "metaserver")) {
                         String victim = history.pick(cluster.names(role));
                         history.say(trouble + " " + victim);
                         trouble.make(network, cluster.number(victim));
-                        history.pause(6, 4);
+                        if (trouble.isolates()) {
+                            awaitNodesDown(cluster, 0, 1);
+                        }
+                        history.awaitProgress();
+                        history.awaitProgress();
                         network.heal(cluster.number(victim));
                         history.say("healed");
-                        history.pause(2, 2);
+                        awaitNodesDown(cluster, 0, 0);
+                        history.awaitProgress();
                     }
                 }
                 history.requireWaitsBelow(DEADLINE);
@@ -82,7 +104,8 @@ class NetworkFaultsIT {
                 String gateway = history.pick(cluster.names("gateway"));
                 history.say("CUT " + gateway);
                 network.cut(cluster.number(gateway));
-                history.pause(6, 4);
+                awaitNodesDown(cluster, 1 - cluster.names("gateway").indexOf(gateway), 1);
+                history.awaitSomeProgress();
                 network.heal(cluster.number(gateway));
             } finally {
                 history.stop();

@@ -2,6 +2,8 @@ package io.coffer.it.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.it.LoopFileSystem;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
@@ -17,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,11 +33,13 @@ import org.junit.jupiter.params.provider.EnumSource;
  * of this era and the one before is read; then the one before is deleted, and must stay deleted.
  */
 @OwnStore
+@Tag(Suite.STORAGE)
+@Tag(Suite.QUICK)
 class PowerCutIT {
     private static final String BUCKET = "history";
     private static final int CLIENTS = 8;
     private static final int HOT_KEYS = 12;
-    private static final int CUTS = Integer.getInteger("coffer.cuts", 3);
+    private static final int CUTS = Integer.getInteger("coffer.cuts", Suite.share(3));
 
     /** Uploads that a cut broke off are collected after hours only: a file system takes so many cuts before it is made anew. */
     private static final int CUTS_PER_FILE_SYSTEM = 20;
@@ -54,7 +59,7 @@ class PowerCutIT {
     void noAcknowledgedWriteIsLostOrTornWhenThePowerIsCut(LoopFileSystem.Kind kind, @TempDir Path directory)
             throws Exception {
         LoopFileSystem.assumePossible(kind);
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Seeds.one();
         System.out.println("PowerCutIT: " + kind + ", seed " + seed);
         Random random = new Random(seed);
         for (int left = CUTS; left > 0; left -= CUTS_PER_FILE_SYSTEM) {

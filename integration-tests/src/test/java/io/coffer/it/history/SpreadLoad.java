@@ -9,8 +9,10 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 
 /**
  * Clients that send random requests to several gateways, and turn to the next one when a request got no answer, as clients behind a
@@ -25,6 +27,7 @@ final class SpreadLoad {
     private final Queue<AssertionError> failures = new ConcurrentLinkedQueue<>();
     private final AtomicLong longestNanos = new AtomicLong();
     private final AtomicLong recentNanos = new AtomicLong();
+    private final AtomicLongArray answers;
     private volatile boolean stopped;
 
     /** @param connect makes a client with this number for one gateway */
@@ -34,6 +37,7 @@ final class SpreadLoad {
             List<URI> gateways,
             BiFunction<Integer, URI, RecordingClient> connect,
             RandomLoad.Request request) {
+        answers = new AtomicLongArray(clients);
         for (int i = 0; i < clients; i++) {
             int number = i;
             Random own = new Random(random.nextLong());
@@ -60,6 +64,7 @@ final class SpreadLoad {
             long now = System.nanoTime();
             if (answered) {
                 waited(now - answeredNanos);
+                answers.incrementAndGet(number);
                 LockSupport.parkNanos(random.nextLong(LONGEST_THOUGHT_NANOS));
                 answeredNanos = System.nanoTime();
             } else {
@@ -80,6 +85,11 @@ final class SpreadLoad {
         for (Thread thread : threads) {
             thread.join();
         }
+    }
+
+    /** The number of answers that each client has got so far. */
+    long[] answers() {
+        return IntStream.range(0, answers.length()).mapToLong(answers::get).toArray();
     }
 
     /** Wrong bytes that a client got. */

@@ -2,6 +2,7 @@ package io.coffer.it.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.RawResponse;
@@ -9,11 +10,14 @@ import io.coffer.it.store.Store;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A store without any configuration keeps an audit log, and has all of it on disk when it has stopped. */
 @OwnStore
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class AuditLogIT {
     private static final String SIGNATURE = "f00d".repeat(16);
 

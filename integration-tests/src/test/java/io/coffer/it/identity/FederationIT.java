@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import javax.net.ssl.TrustManager;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +58,7 @@ import software.amazon.awssdk.services.sts.model.InvalidIdentityTokenException;
 /** One store over HTTPS, with the SDK's credential providers, OpenLDAP, a real OpenID provider and client certificates. The store starts before the others. */
 @OwnStore
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Suite.COUNTERPARTS)
 final class FederationIT {
     private static final String BUCKET = "shared";
     private static final String READ_ONLY = "arn:aws:iam::aws:policy/AmazonS3ReadOnlyAccess";

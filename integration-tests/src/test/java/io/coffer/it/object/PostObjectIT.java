@@ -3,6 +3,7 @@ package io.coffer.it.object;
 import static io.coffer.it.store.S3Assertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Seeds;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.SignedForm;
 import io.coffer.it.store.Store;
@@ -324,7 +325,7 @@ class PostObjectIT {
     /** Replay with {@code -Dseed=}. */
     @Test
     void noDamageToAFormIsTheServersFault() {
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Seeds.one();
         Random random = new Random(seed);
         byte[] whole = form("k")
                 .field("x-amz-meta-a", "b")

@@ -2,6 +2,7 @@ package io.coffer.it.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import io.coffer.it.container.ContainerEngine;
 import io.coffer.rules.Checkout;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.GenericContainer;
@@ -17,6 +19,7 @@ import org.testcontainers.utility.MountableFile;
 
 /** Runs the commands of docs/operations/install.md on a fresh machine, a container without Java. */
 @OwnStore
+@Tag(Suite.RELEASE)
 class InstallPageIT {
     private static final String BASE = "debian:trixie-slim";
     private static final String BUILD = "./mvnw ";

@@ -2,6 +2,7 @@ package io.coffer.it.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -29,6 +31,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** The archive runs every role from its own configuration files on a machine without Java. */
 @OwnStore
+@Tag(Suite.RELEASE)
 class ReleaseArchiveIT {
     private static final Map<String, String> ROOT = Map.of(
             "COFFER_ROOT_ACCESS_KEY", StoreProcess.ACCESS_KEY,

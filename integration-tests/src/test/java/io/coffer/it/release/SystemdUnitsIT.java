@@ -3,6 +3,7 @@ package io.coffer.it.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.rules.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** systemd finds nothing to complain about in the units. */
+@Tag(Suite.RELEASE)
 class SystemdUnitsIT {
     private static final Path ANALYZE = Path.of("/usr/bin/systemd-analyze");
 

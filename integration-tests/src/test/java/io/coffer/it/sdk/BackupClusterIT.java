@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.ClusterProcesses;
 import io.coffer.it.OwnCluster;
 import io.coffer.it.StoreProcess;
@@ -33,6 +34,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -56,6 +58,7 @@ import tools.jackson.databind.JsonNode;
  * during which a leader of the metadata and a gateway die. The tests share the cluster, and each leaves it whole.
  */
 @OwnCluster
+@Tag(Suite.COUNTERPARTS)
 class BackupClusterIT {
     /** As many as groups of metadata for buckets, so that a leader of any of them is missed. */
     private static final int BUCKETS = 3;

@@ -3,6 +3,7 @@ package io.coffer.it.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.coffer.common.suite.Suite;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
@@ -16,11 +17,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs that read logs as JSON can read every line that a server logs. */
 @OwnStore
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class JsonLogsIT {
     @TempDir
     private Path temp;

@@ -7,6 +7,7 @@ import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.id.ExtentId;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.s3.S3Settings;
 import io.coffer.it.OwnStore;
 import io.coffer.it.store.RawRequest;
@@ -28,6 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +41,8 @@ import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
 /** CopyObject and UploadPartCopy where the source's bucket and the target's live in different bucket groups. */
 @OwnStore
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class CopyBetweenGroupsIT {
     private static final int PART = 5 << 20;
 

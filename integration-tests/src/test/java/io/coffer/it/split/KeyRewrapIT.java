@@ -7,6 +7,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.encryption.FindSeals;
 import io.coffer.common.metadata.encryption.SealTable;
 import io.coffer.common.metadata.encryption.SealedRow;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.s3.S3Settings;
 import io.coffer.it.OwnStore;
 import io.coffer.it.store.RawResponse;
@@ -31,6 +32,7 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -41,6 +43,8 @@ import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 
 /** Data keys wrapped anew, in two groups of metadata by two gateways, while clients go on. */
 @OwnStore
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class KeyRewrapIT {
     private static final int LARGE = 2 * SplitStore.EXTENT_LIMIT + 12_345;
     private static final int PART = 5 << 20;

@@ -9,6 +9,7 @@ import com.amazonaws.auth.BasicAWSCredentials;
 import com.amazonaws.client.builder.AwsClientBuilder;
 import com.amazonaws.services.s3.AmazonS3;
 import com.amazonaws.services.s3.AmazonS3ClientBuilder;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.audit.AuditEvent;
 import io.coffer.it.OwnStore;
 import io.coffer.it.store.RawResponse;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +29,8 @@ import software.amazon.awssdk.services.s3.model.Bucket;
 
 /** The switches {@code naming.bucket} and {@code naming.key}. */
 @OwnStore
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class NamingRulesIT extends NamesFixture {
     @Override
     Map<String, String> switches() {

@@ -3,6 +3,7 @@ package io.coffer.it.split;
 import static io.coffer.it.store.S3Assertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.audit.AuditEvent;
 import io.coffer.it.OwnStore;
 import io.coffer.it.store.RawRequest;
@@ -20,12 +21,15 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.s3.model.Bucket;
 import tools.jackson.databind.JsonNode;
 
 /** The switch {@code naming.unique}. */
 @OwnStore
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class TenantNamesIT extends NamesFixture {
     private static final String AT_CAMPUS = "campus.tenants.test";
 

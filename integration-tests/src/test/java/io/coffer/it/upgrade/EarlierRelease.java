@@ -10,10 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The program as it was at an earlier commit, built from the history of this clone when a test first asks for it. */
+/** The program as it was at an earlier commit, built from the history of this clone when a test first asks for it, and kept in the user's cache directory. */
 final class EarlierRelease {
     /** The first one with stores that have to be opened for ever. */
     static final String FIRST = "5586418717b8c6ba4edf72cf10d7c2e307fe34c6";
+
+    /** Cluster version 5. */
+    static final String SECOND = "873e989003f9c87ba9e49e34259b3633ddaf30d2";
 
     private static final Duration BUILD = Duration.ofMinutes(15);
 
@@ -35,6 +38,19 @@ final class EarlierRelease {
 
     /** Where its {@code ./coffer} is. Skips the test, and says why, if the clone doesn't have the commit. */
     static synchronized Path program(String commit) throws IOException, InterruptedException {
+        Path release = cache().resolve(commit);
+        if (!Files.exists(release.resolve("deploy/target/coffer.jar"))) {
+            build(commit, release);
+        }
+        return release.resolve("coffer");
+    }
+
+    private static Path cache() throws IOException {
+        String caches = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
+        return Files.createDirectories(Path.of(caches, "coffer", "releases"));
+    }
+
+    private static void build(String commit, Path release) throws IOException, InterruptedException {
         Path clone = Checkout.directory();
         boolean known = run(clone, List.of("git", "cat-file", "-e", commit + "^{commit}"));
         if (!known) {
@@ -42,15 +58,18 @@ final class EarlierRelease {
                     + ": it has no history, or only the end of it (git fetch --unshallow gets the rest)");
         }
         assumeTrue(known, "the clone has no commit " + commit);
-        Path release = Files.createDirectories(clone.resolve("integration-tests/target/releases/" + commit));
-        // The last file that the build writes: there, everything is.
-        if (!Files.exists(release.resolve("deploy/target/tool.options"))) {
-            Path sources = release.resolve("sources.tar");
-            require(clone, List.of("git", "archive", "--output=" + sources, commit));
-            require(release, List.of("tar", "-xf", sources.toString()));
-            require(release, MAVEN);
+        // Only a complete build gets the name of the commit.
+        Path work = Files.createTempDirectory(cache(), "building");
+        try {
+            require(clone, List.of("git", "archive", "--output=" + work.resolve("sources.tar"), commit));
+            require(work, List.of("tar", "-xf", "sources.tar"));
+            require(work, MAVEN);
+            if (!Files.exists(release)) {
+                Files.move(work, release);
+            }
+        } finally {
+            run(clone, List.of("rm", "-rf", work.toString()));
         }
-        return release.resolve("coffer");
     }
 
     private static void require(Path directory, List<String> command) throws IOException, InterruptedException {

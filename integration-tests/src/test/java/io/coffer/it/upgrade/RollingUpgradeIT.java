@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.suite.Suite;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.JoinedCluster;
 import io.coffer.it.LoopbackHosts;
@@ -26,6 +27,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and then this one again, and the upgrade is finished. Stock clients behind a load balancer never have to repeat a request.
  */
 @OwnCluster
+@Tag(Suite.UPGRADE)
 class RollingUpgradeIT {
     /** With {@code -Dcoffer.processes=true} each is a process of the system, which takes several times as long. */
     private static final boolean SEPARATE = Boolean.getBoolean("coffer.processes");

@@ -24,6 +24,8 @@ import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionsPage;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.ManualTime;
 import io.coffer.gateway.client.BucketCache;
 import io.coffer.gateway.client.MetadataService;
@@ -43,6 +45,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -51,8 +54,10 @@ import org.junit.jupiter.api.Test;
  * any call another gateway may act, and a gateway may die before or behind it. What a change that was acknowledged promises holds for
  * every write and delete behind it: while versioning is enabled nothing that was there goes away.
  */
+@Tag(Suite.STORAGE)
+@Tag(Suite.QUICK)
 final class BucketSettingsSim {
-    private static final int RUNS = Integer.getInteger("runs", 40);
+    private static final int RUNS = 40;
     private static final int STEPS = 120;
     private static final String MIDDLE = "m";
     private static final GroupId LOW = new GroupId(1);
@@ -60,11 +65,7 @@ final class BucketSettingsSim {
 
     @Test
     void nothingGoesAwayBehindAnEnableThatWasAcknowledged() throws Exception {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("BucketSettingsSim -Dseed=" + seed);
-        for (int run = 0; run < RUNS; run++) {
-            simulate(seed + run, true);
-        }
+        Seeds.simulate("BucketSettingsSim", RUNS, seed -> simulate(seed, true));
     }
 
     @Test

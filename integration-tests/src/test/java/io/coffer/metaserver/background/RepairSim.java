@@ -9,6 +9,8 @@ import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -18,6 +20,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
@@ -28,9 +31,11 @@ import org.slf4j.LoggerFactory;
  * simulated. {@link RepairRun} says what happens, and {@link Invariants} what must hold after each event.
  */
 @ExtendWith(InSimulatedTime.class)
+@Tag(Suite.STORAGE)
+@Tag(Suite.QUICK)
 final class RepairSim {
-    /** Of each build, which takes the seeds from 0 on. {@code -Dcoffer.sim.steps} asks for another number, of new seeds. */
-    private static final long STEPS = 500_000;
+    /** Five for each policy. */
+    private static final int SEEDS = 45;
 
     /** Seeds from 0 on, one of which shows what is missing. */
     private static final int RUNS_TO_FAIL = 40;
@@ -55,7 +60,7 @@ final class RepairSim {
     /** The servers have something to say to each of thousands of faults. They say it when one seed is replayed. */
     @BeforeAll
     static void silence() {
-        LOG.setLevel(Long.getLong("seed") == null ? Level.OFF : null);
+        LOG.setLevel(Seeds.isReplay() ? null : Level.OFF);
     }
 
     @AfterAll
@@ -72,20 +77,12 @@ final class RepairSim {
 
     @Test
     void whatIsAcknowledgedStaysAndEveryVolumeBecomesWhole() {
-        Long chosen = Long.getLong("seed");
-        if (chosen != null) {
-            System.out.println("RepairSim: " + simulate(chosen, Flaw.NONE));
-            return;
-        }
         Tally all = new Tally();
-        Long asked = Long.getLong("coffer.sim.steps");
-        long first = asked == null ? 0 : System.currentTimeMillis();
-        long seed = first;
-        while (all.steps() < (asked == null ? STEPS : asked)) {
-            all.add(simulate(seed++, Flaw.NONE));
+        Seeds.simulate("RepairSim", SEEDS, seed -> all.add(simulate(seed, Flaw.NONE)));
+        System.out.println("RepairSim: " + all);
+        if (!Seeds.isReplay()) {
+            assertThat(all.seen()).containsAll(EnumSet.range(Tally.Seen.OBJECT_WRITTEN, Tally.Seen.MONTH_AWAY));
         }
-        System.out.printf("RepairSim: the seeds from %d to %d are fine: %s%n", first, seed - 1, all);
-        assertThat(all.seen()).containsAll(EnumSet.range(Tally.Seen.OBJECT_WRITTEN, Tally.Seen.MONTH_AWAY));
     }
 
     @Test
@@ -113,8 +110,6 @@ final class RepairSim {
         try (RepairRun run = new RepairRun(seed, policy, flaw)) {
             run.live();
             return run.network.tally;
-        } catch (AssertionError | RuntimeException e) {
-            throw new AssertionError("-Dseed=" + seed + " shows it: " + e.getMessage(), e);
         }
     }
 

@@ -36,6 +36,8 @@ import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.upload.UploadQuery;
+import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.ManualTime;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.memory.LedGroups;
@@ -51,9 +53,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -63,8 +67,10 @@ import org.junit.jupiter.api.Test;
  * quiet, nothing is left that the rules let go.
  */
 @NullMarked
+@Tag(Suite.STORAGE)
+@Tag(Suite.QUICK)
 final class LifecycleSim {
-    private static final int RUNS = Integer.getInteger("runs", 40);
+    private static final int RUNS = 40;
     private static final int STEPS = 250;
     private static final long DAY = 1000;
     private static final List<String> KEYS = List.of("a", "ab", "abc", "b/1", "b/2");
@@ -72,18 +78,16 @@ final class LifecycleSim {
 
     @Test
     void onlyWhatTheRulesLetGoGoesAndAllOfIt() throws Exception {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("LifecycleSim -Dseed=" + seed);
-        int removed = 0;
-        for (int run = 0; run < RUNS; run++) {
-            try (Run simulation = new Run(new Random(seed + run))) {
+        AtomicInteger removed = new AtomicInteger();
+        int runs = Seeds.simulate("LifecycleSim", RUNS, seed -> {
+            try (Run simulation = new Run(new Random(seed))) {
                 simulation.simulate();
-                removed += simulation.removed;
-            } catch (AssertionError e) {
-                throw new AssertionError("-Dseed=" + (seed + run) + ": " + e.getMessage(), e);
+                removed.addAndGet(simulation.removed);
             }
+        });
+        if (!Seeds.isReplay()) {
+            assertThat(removed).as("removals in all runs").hasValueGreaterThan(runs);
         }
-        assertThat(removed).as("removals in all runs").isGreaterThan(RUNS);
     }
 
     private static final class Run implements AutoCloseable {

@@ -7,6 +7,7 @@ import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.suite.Seeds;
 import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
@@ -19,7 +20,7 @@ final class PlacementSeededTest {
 
     @Test
     void aVolumeIsFoundWheneverOneExistsAndNoMoveBreaksTheRule() {
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Seeds.one();
         System.out.println("PlacementSeededTest -Dseed=" + seed);
         RandomGenerator random = new Random(seed);
         for (int round = 0; round < Integer.getInteger("rounds", 20); round++) {

@@ -21,6 +21,8 @@ import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
+import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.ManualTime;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.machine.TestGroup;
@@ -37,15 +39,18 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Uploads and codings of stand-ins of any slowness, deletes, and background work that fails, restarts and stops between any two calls, in simulated time.
  * After every step each committed extent has all its chunks; when it is quiet again, nothing else has any.
  */
+@Tag(Suite.STORAGE)
+@Tag(Suite.QUICK)
 final class ReclaimSim {
     private static final Duration COMMIT_LIMIT = Limits.COMMIT_LIMIT;
-    private static final int RUNS = Integer.getInteger("runs", 60);
+    private static final int RUNS = 60;
     private static final int STEPS = 300;
 
     private record Upload(ExtentId extent, Volume volume, GroupId group) {}
@@ -55,14 +60,12 @@ final class ReclaimSim {
 
     @Test
     void whatIsCommittedStaysAndTheRestGoes() throws Exception {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("ReclaimSim -Dseed=" + seed);
-        for (int run = 0; run < RUNS; run++) {
-            Run next = new Run(new Random(seed + run));
+        Seeds.simulate("ReclaimSim", RUNS, seed -> {
+            Run next = new Run(new Random(seed));
             try (next.cluster) {
                 next.simulate();
             }
-        }
+        });
     }
 
     private static final class Run {

@@ -19,6 +19,7 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
+import io.coffer.common.suite.Seeds;
 import io.coffer.metaserver.command.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -406,7 +407,7 @@ final class CopySetTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void whatWasAcknowledgedSurvivesTheLossOfAnyDirectory(int count) throws Exception {
-        long seed = Long.getLong("seed", new Random().nextLong());
+        long seed = Seeds.one();
         Random random = new Random(seed);
         List<String> names = new ArrayList<>(List.of("a", "b", "c").subList(0, count));
         Set<String> acknowledged = ConcurrentHashMap.newKeySet();

@@ -34,6 +34,7 @@ import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.PartReply;
 import io.coffer.common.metadata.upload.UploadCommand;
+import io.coffer.common.suite.Seeds;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.rules.ModelBucket.Piece;
@@ -83,7 +84,7 @@ class BucketGroupRulesSeededTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 0})
     void everythingIsAsInTheModel(long given) throws Exception {
-        long seed = given != 0 ? given : Long.getLong("seed", System.nanoTime());
+        long seed = given != 0 ? given : Seeds.one();
         random = new SplittableRandom(seed);
         try (TestGroup first = TestGroup.bucket(directory.resolve("first"), log)) {
             group = first;

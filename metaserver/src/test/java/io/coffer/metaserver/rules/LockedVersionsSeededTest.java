@@ -49,6 +49,7 @@ import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.wire.RandomRecords;
+import io.coffer.common.suite.Seeds;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.state.Limits;
 import java.nio.ByteBuffer;
@@ -115,7 +116,7 @@ class LockedVersionsSeededTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 0})
     void nothingTakesALockedVersionAway(long given) throws RefusedException {
-        long seed = given != 0 ? given : Long.getLong("seed", System.nanoTime());
+        long seed = given != 0 ? given : Seeds.one();
         random = new SplittableRandom(seed);
         try (TestGroup opened = TestGroup.bucket(directory)) {
             group = opened;

@@ -2,6 +2,7 @@ package io.coffer.metaserver.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Seeds;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ class TransactionSeededTest {
     private static final int STEPS = 20_000;
     private static final Table<String> TABLE = BucketRows.BUCKET_INDEX;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.one();
     private final SplittableRandom random = new SplittableRandom(seed);
 
     /** Keys in hexadecimal, so that they compare as their bytes. */

@@ -2,6 +2,7 @@ package io.coffer.common.chunk.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Frames cut anywhere come out whole; frames damaged anywhere close the connection or come out whole, and leave nothing behind. */
 final class FrameDecoderSeededTest {
-    private static final long SEED = Long.getLong("seed", System.nanoTime());
+    private static final long SEED = Seeds.one();
     private static final int ROUNDS = 500;
 
     /** Writes down what comes. */

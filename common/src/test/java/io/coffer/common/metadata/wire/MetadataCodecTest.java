@@ -18,6 +18,7 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.suite.Seeds;
 import io.coffer.proto.metadata.CommandMessages;
 import io.coffer.proto.metadata.QueryMessages;
 import io.coffer.proto.metadata.ReplyMessages;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MetadataCodecTest {
     private static final int ROUNDS = 200;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.one();
     private final RandomRecords records = new RandomRecords(new SplittableRandom(seed));
 
     static Stream<Class<?>> commands() {

@@ -2,6 +2,7 @@ package io.coffer.gateway.access.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Seeds;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import java.nio.ByteBuffer;
@@ -25,7 +26,7 @@ final class BucketPolicySeededTest {
 
     private static final String PIECES = "{}[]\",:*?$\\'/-.0129eEtfn ${aws:username}${*}\u00e9\u0000";
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.one();
     private final SplittableRandom random = new SplittableRandom(seed);
 
     @Test

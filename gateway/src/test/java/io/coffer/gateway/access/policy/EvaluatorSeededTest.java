@@ -5,6 +5,7 @@ import static io.coffer.gateway.access.policy.RandomPolicies.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.id.AccountId;
+import io.coffer.common.suite.Seeds;
 import io.coffer.gateway.error.RequestException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ final class EvaluatorSeededTest {
         sts:AssumeRole arn:aws:iam::111111111111:role/target
         """.lines().map(RandomPolicies::words).toList();
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.one();
     private final SplittableRandom random = new SplittableRandom(seed);
     private final RandomPolicies make = new RandomPolicies(random);
     private final List<Who> callers = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.coffer.gateway.access.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Seeds;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.SplittableRandom;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class GlobSeededTest {
     private static final int ROUNDS = 200_000;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.one();
     private final SplittableRandom random = new SplittableRandom(seed);
 
     @Test

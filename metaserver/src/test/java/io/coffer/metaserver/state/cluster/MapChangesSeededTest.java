@@ -20,6 +20,7 @@ import io.coffer.common.metadata.cluster.MissedWrite;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.wire.MapUpdates;
+import io.coffer.common.suite.Seeds;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.query.MapListener;
@@ -41,7 +42,7 @@ final class MapChangesSeededTest implements MapListener {
     private static final int VOLUMES = 12;
     private static final int SPARES = 20;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.one();
     private final Random random = new Random(seed);
 
     /** Applies each change as it comes. */

@@ -30,6 +30,7 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.UploadCommand;
+import io.coffer.common.suite.Seeds;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.state.Limits;
 import java.nio.ByteBuffer;
@@ -74,7 +75,7 @@ class SealRulesSeededTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 0})
     void aCleanPassHasMissedNothing(long given) throws RefusedException {
-        long seed = given != 0 ? given : Long.getLong("seed", System.nanoTime());
+        long seed = given != 0 ? given : Seeds.one();
         random = new SplittableRandom(seed);
         for (int round = 0; round < ROUNDS; round++) {
             uploads.clear();

@@ -19,6 +19,7 @@ import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.ManagedPolicy;
 import io.coffer.common.metadata.identity.Permissions;
 import io.coffer.common.metadata.identity.User;
+import io.coffer.common.suite.Seeds;
 import io.coffer.metaserver.machine.TestGroup;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ final class EntitiesSeededTest {
             List.of(new AccountId("000000000001"), new AccountId("000000000002"));
     private static final List<EntityKind> KINDS = List.of(EntityKind.USER, EntityKind.GROUP, EntityKind.POLICY);
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.one();
     private final SplittableRandom random = new SplittableRandom(seed);
     private final Map<String, Entity> model = new TreeMap<>();
 

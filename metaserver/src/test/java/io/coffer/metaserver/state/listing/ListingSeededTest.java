@@ -26,6 +26,7 @@ import io.coffer.common.metadata.upload.Upload;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.common.metadata.upload.UploadsPage;
+import io.coffer.common.suite.Seeds;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.state.listing.ListingModel.Ask;
 import io.coffer.metaserver.state.listing.ListingModel.Line;
@@ -56,7 +57,7 @@ class ListingSeededTest {
     /** Deleted rows after which a listing stops: few, but as many as RocksDB needs to get past a row that was written often. */
     private static final int STEPS = 20;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.one();
     private final SplittableRandom random = new SplittableRandom(seed);
     private final ListingModel model = new ListingModel();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.suite.Suite;
 import io.coffer.it.AdminInterface;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.OwnStore;
@@ -21,16 +22,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/**
- * A store of one process that the first release has written is upgraded, taken back, upgraded again, repaired, and finished. Each start finds all
- * that the earlier ones have written.
- */
+/** Single-process stores that earlier releases have written. Each start finds all data of the earlier starts. */
 @OwnStore
-class FirstReleaseStoreIT {
+@Tag(Suite.UPGRADE)
+@Tag(Suite.QUICK)
+class EarlierStoresIT {
     private static final Map<String, String> ENVIRONMENT = Map.of("COFFER_ENCRYPTION_CUSTOMER_KEYS", "always");
 
     private final Map<OneOfEach, SortedMap<String, String>> written = new LinkedHashMap<>();
@@ -45,6 +46,19 @@ class FirstReleaseStoreIT {
         void run(StoreProcess process, Store store) throws Exception;
     }
 
+    @Test
+    void aStoreOfTheSecondReleaseOpens() throws Exception {
+        Path second = EarlierRelease.program(EarlierRelease.SECOND);
+        serve(second, this::writeAndStop);
+        // What it writes now is in its log alone.
+        serve(second, (process, store) -> {
+            write(store);
+            process.kill();
+        });
+        serve(CofferCommand.program(), this::writeAndStop);
+    }
+
+    /** A store of the first release is upgraded, taken back, upgraded again, repaired, and finished. */
     @Test
     void eachReleaseOpensWhatTheOtherHasWrittenUntilTheUpgradeIsFinished() throws Exception {
         Path first = EarlierRelease.program(EarlierRelease.FIRST);

@@ -1,0 +1,45 @@
+package io.coffer.common.suite;
+
+/**
+ * The JUnit tags that decide when a test runs; docs/testing.md explains them. A test without a tag runs in every build. A slow test has the tag
+ * of its group, and may also have {@link #QUICK} or {@link #CI}.
+ */
+public final class Suite {
+    /** Disks, chunks and repair: simulations, kills, power cuts and disk faults. */
+    public static final String STORAGE = "storage";
+
+    /** Clusters of processes under faults. */
+    public static final String CLUSTER = "cluster";
+
+    /** Features of the gateway whose tests start their own store. */
+    public static final String FEATURES = "features";
+
+    /** Stores and clusters of earlier releases, and restores from backups. */
+    public static final String UPGRADE = "upgrade";
+
+    /** The first build, the release archive and the container images. */
+    public static final String RELEASE = "release";
+
+    /** Real clients and identity providers. */
+    public static final String COUNTERPARTS = "counterparts";
+
+    /** The test also runs in every build, with a share of its seeds and rounds. */
+    public static final String QUICK = "quick";
+
+    /** The test also runs in continuous integration, with a share of its seeds and rounds. */
+    public static final String CI = "ci";
+
+    private static final int SHARE = 5;
+
+    private Suite() {}
+
+    /** Whether this is a run of the slow tier, which takes all seeds and rounds. */
+    public static boolean isThorough() {
+        return Boolean.getBoolean("coffer.thorough");
+    }
+
+    /** The given number in the slow tier; otherwise a fifth of it, and at least one. */
+    public static int share(int all) {
+        return isThorough() ? all : Math.max(1, all / SHARE);
+    }
+}
