@@ -17,8 +17,11 @@ public record KnownVersions(int oldest, int newest) {
     /** The version that brings profiles, delivery hosts, websites, access logs and compression. */
     public static final int PROFILES = 5;
 
+    /** The version that brings the handling of full, damaged and moved disks. */
+    public static final int DISK_FAULTS = 6;
+
     /** Those of this program. */
-    public static final KnownVersions OWN = new KnownVersions(FIRST, PROFILES);
+    public static final KnownVersions OWN = new KnownVersions(FIRST, DISK_FAULTS);
 
     /** Those of a program that doesn't tell. */
     public static final KnownVersions UNTOLD = new KnownVersions(FIRST, FIRST);
