@@ -114,28 +114,17 @@ final class ObjectRead {
 
         Bucket bucket = buckets.of(request);
         Window whole = withBytes ? new Window.Range(0, Long.MAX_VALUE) : Window.NONE;
-        ObjectReply reply = ask(bucket, key, version, window(part, range, whole));
-        ObjectVersion found = reply.version();
-        if (found.deleteMarker()) {
-            throw ObjectErrors.deleteMarker(found, version, request.method());
-        }
-        request.permit().check(found);
-        request.notes().hasSize(found.size());
-        DataKeys keys = encryption.ofRead(request, found, CustomerKey.Place.TARGET);
-        switch (ReadConditions.of(headers).check(found.etag(), found.modifiedMillis(), request.nowMillis())) {
-            case ReadConditions.Outcome.Holds() -> {}
-            case ReadConditions.Outcome.NotModified(String condition) -> {
-                return new Found(NOT_MODIFIED, ObjectHead.notModified(bucket, found), 0, bucket, reply, keys);
-            }
-            case ReadConditions.Outcome.Failed(String condition) ->
-                throw new RequestException(RequestError.PRECONDITION_FAILED).with("Condition", condition);
-        }
-        if (range != null && !ReadConditions.isRangeCurrent(headers, found.etag(), found.modifiedMillis())) {
+        Checked checked = lookUp(request, bucket, version, window(part, range, whole));
+        if (range != null && checked.modified() && !checked.isRangeCurrent(headers)) {
+            // The key may have another version by now, or none.
             range = null;
-            reply = ask(bucket, key, version, whole);
-            found = reply.version();
-            request.permit().check(found);
-            keys = encryption.ofRead(request, found, CustomerKey.Place.TARGET);
+            checked = lookUp(request, bucket, version, whole);
+        }
+        ObjectReply reply = checked.reply();
+        ObjectVersion found = reply.version();
+        DataKeys keys = checked.keys();
+        if (!checked.modified()) {
+            return new Found(NOT_MODIFIED, ObjectHead.notModified(bucket, found), 0, bucket, reply, keys);
         }
         if (range instanceof RequestedRange.Suffix(long last) && last > 0 && found.size() == 0) {
             // All bytes that there are, which is how programs begin that read a file from its end.
@@ -166,6 +155,38 @@ final class ObjectRead {
             checksum(bucket, found, version, number, response);
         }
         return new Found(partial ? PARTIAL_CONTENT : OK, response.build(), length, bucket, reply, keys);
+    }
+
+    /**
+     * A version that the request may read.
+     *
+     * @param modified false if the client has it already
+     */
+    private record Checked(ObjectReply reply, @Nullable DataKeys keys, boolean modified) {
+        boolean isRangeCurrent(Headers headers) {
+            return ReadConditions.isRangeCurrent(
+                    headers, reply.version().etag(), reply.version().modifiedMillis());
+        }
+    }
+
+    /** Looks a version up and makes every check that depends on it. */
+    private Checked lookUp(Request request, Bucket bucket, VersionSelector version, Window window)
+            throws RequestException {
+        ObjectReply reply = ask(bucket, request.key(), version, window);
+        ObjectVersion found = reply.version();
+        if (found.deleteMarker()) {
+            throw ObjectErrors.deleteMarker(found, version, request.method());
+        }
+        request.permit().check(found);
+        request.notes().hasSize(found.size());
+        DataKeys keys = encryption.ofRead(request, found, CustomerKey.Place.TARGET);
+        ReadConditions conditions = ReadConditions.of(request.headers());
+        return switch (conditions.check(found.etag(), found.modifiedMillis(), request.nowMillis())) {
+            case ReadConditions.Outcome.Holds() -> new Checked(reply, keys, true);
+            case ReadConditions.Outcome.NotModified _ -> new Checked(reply, keys, false);
+            case ReadConditions.Outcome.Failed(String condition) ->
+                throw new RequestException(RequestError.PRECONDITION_FAILED).with("Condition", condition);
+        };
     }
 
     /** What the client may know: of tags, retention and holds only who may ask for them is told with a read. */
