@@ -68,7 +68,7 @@ public final class Invitation {
     }
 
     /** Whether this is the certificate of the authority that the fingerprint is of; takes constant time. */
-    boolean isFrom(X509Certificate authority) {
+    public boolean isFrom(X509Certificate authority) {
         return MessageDigest.isEqual(fingerprint, fingerprint(authority));
     }
 

@@ -5,6 +5,7 @@ import io.coffer.common.backup.BackupKey;
 import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.backup.DirectoryTarget;
 import io.coffer.common.backup.job.BackupOrder;
+import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.RealFileSystem;
 import java.io.File;
 import java.io.IOException;
@@ -55,9 +56,9 @@ public record BackupPlace(String location, String key, Access access) {
         if (S3Location.isS3(location)) {
             return;
         }
-        String path = new File(location).getCanonicalPath() + "/";
+        String path = DirectoryNames.canonical(location) + "/";
         for (String directory : directories) {
-            if (path.startsWith(new File(directory).getCanonicalPath() + "/")) {
+            if (path.startsWith(DirectoryNames.canonical(directory) + "/")) {
                 throw new BackupException(location + " is in a directory of the store, " + directory
                         + ": take another place for backups, best on another disk");
             }
@@ -90,7 +91,7 @@ public record BackupPlace(String location, String key, Access access) {
         if (directory.exists() && !directory.isDirectory()) {
             throw new BackupException(location + " is a file: give a directory");
         }
-        String path = directory.getCanonicalPath().substring(1);
+        String path = DirectoryNames.canonical(location).substring(1);
         if (path.isEmpty()) {
             throw new BackupException("backups want a directory of their own");
         }

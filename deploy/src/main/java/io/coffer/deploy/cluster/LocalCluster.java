@@ -3,6 +3,7 @@ package io.coffer.deploy.cluster;
 import io.coffer.common.cluster.GroupSize;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
+import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.rpc.NodeIdentity;
@@ -11,7 +12,6 @@ import io.coffer.deploy.backup.RestoreSource;
 import io.coffer.deploy.node.ClusterRestore;
 import io.coffer.deploy.server.RootCredentials;
 import io.coffer.deploy.server.StartException;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -61,7 +61,7 @@ final class LocalCluster implements AutoCloseable {
 
     /** For a command that changes something; others of its kind are kept out meanwhile. */
     static LocalCluster open(String dir, String launcher) throws IOException {
-        String path = new File(dir).getCanonicalPath();
+        String path = DirectoryNames.canonical(dir);
         FileSystem directory = at(path);
         directory.createDirectories("");
         return new LocalCluster(directory, path, launcher, directory.lock(LOCK));
@@ -69,7 +69,7 @@ final class LocalCluster implements AutoCloseable {
 
     /** For a command that only looks. */
     static LocalCluster look(String dir, String launcher) throws IOException {
-        String path = new File(dir).getCanonicalPath();
+        String path = DirectoryNames.canonical(dir);
         return new LocalCluster(at(path), path, launcher, () -> {});
     }
 
@@ -207,9 +207,7 @@ final class LocalCluster implements AutoCloseable {
         for (ClusterNode node : files.joined(layout.nodes())) {
             backup.requireSameCluster(path, files.identity(node).map(NodeIdentity::cluster));
         }
-        for (ClusterNode node : layout.of(Node.Role.DATASERVER)) {
-            process(node).start(files.config(node), Map.of());
-        }
+        startDataservers();
         new ClusterRestore(files.metaserver(metaservers.getFirst()), backup, ClusterRestore.PATIENCE).run();
         for (ClusterNode node : metaservers.subList(1, metaservers.size())) {
             files.forgetIdentity(node);
@@ -219,6 +217,17 @@ final class LocalCluster implements AutoCloseable {
             process(node).terminate(STOP_TIMEOUT);
         }
         return start(layout, "", environment);
+    }
+
+    /** Starts the dataservers that still have their directories, without waiting for them. */
+    void startDataservers() throws IOException, StartException {
+        ClusterLayout layout = layout();
+        NodeFiles files = new NodeFiles(directory, path, layout);
+        for (ClusterNode node : layout.of(Node.Role.DATASERVER)) {
+            if (files.exist(node)) {
+                process(node).start(files.config(node), Map.of());
+            }
+        }
     }
 
     private static boolean allExist(NodeFiles files, List<ClusterNode> nodes) throws IOException {

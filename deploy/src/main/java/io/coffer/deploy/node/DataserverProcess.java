@@ -7,6 +7,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.Heartbeat;
@@ -33,7 +34,6 @@ import io.coffer.deploy.server.StartException;
 import io.coffer.deploy.server.TraceSender;
 import io.coffer.gateway.admin.HealthService;
 import io.coffer.gateway.http.HttpServer;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -153,7 +153,7 @@ final class DataserverProcess implements RoleProcess {
                         rates.compactBytesPerSecond(), config.scrubPeriod(), rates.maxScrubBytesPerSecond()));
         List<DiskConfig> disks = new ArrayList<>();
         for (String disk : config.disks()) {
-            String path = new File(disk).getCanonicalPath();
+            String path = DirectoryNames.canonical(disk);
             disks.add(DiskConfig.of(path, node.identity().node(), known));
         }
         try {

@@ -5,7 +5,6 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
-import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.remote.Connector;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.CertificateRenewal;
@@ -15,7 +14,6 @@ import io.coffer.common.rpc.JoinClient;
 import io.coffer.common.rpc.JoinException;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.seal.ClusterKey;
-import io.coffer.common.text.SavedText;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
@@ -23,7 +21,6 @@ import io.coffer.deploy.server.StartException;
 import io.coffer.gateway.http.EventLoops;
 import io.grpc.Grpc;
 import io.grpc.netty.NettyChannelBuilder;
-import java.io.File;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -39,7 +36,6 @@ import java.util.function.Supplier;
 final class JoinedNode implements AutoCloseable {
     static final String LOCK = "lock";
     static final String KEYS = "keys";
-    private static final int MAX_TOKEN_BYTES = 4096;
 
     /** How long a start goes on asking metaservers that don't answer: a whole cluster may be starting. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -99,7 +95,7 @@ final class JoinedNode implements AutoCloseable {
             WallClock clock,
             SecureRandom random)
             throws StartException, IOException, InterruptedException {
-        Optional<Invitation> invitation = invitation(config);
+        Optional<Invitation> invitation = ConfiguredToken.read(config);
         if (invitation.isEmpty()) {
             throw new StartException(NodeIdentity.load(keys)
                             .map(expired -> "the certificate of " + expired + " has expired, as the clock here shows "
@@ -163,20 +159,6 @@ final class JoinedNode implements AutoCloseable {
             lock.close();
         } catch (IOException e) {
             // The process ends, and the lock with it.
-        }
-    }
-
-    private static Optional<Invitation> invitation(NodeConfig config) throws IOException, StartException {
-        String text = config.token();
-        if (!config.tokenFile().isEmpty()) {
-            File file = new File(config.tokenFile()).getAbsoluteFile();
-            FileSystem directory = RealFileSystem.at(String.valueOf(file.getParent()));
-            text = SavedText.strip(SavedText.decodeLeniently(directory.readSmall(file.getName(), MAX_TOKEN_BYTES)));
-        }
-        try {
-            return text.isBlank() ? Optional.empty() : Optional.of(Invitation.parse(text));
-        } catch (IllegalArgumentException e) {
-            throw new StartException(String.valueOf(e.getMessage()), e);
         }
     }
 

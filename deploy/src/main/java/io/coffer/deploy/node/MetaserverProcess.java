@@ -16,6 +16,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.remote.MetaserverProbe;
 import io.coffer.common.rpc.CertificateAuthority;
+import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.rpc.Removal;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.Ticker;
@@ -91,6 +92,8 @@ final class MetaserverProcess implements RoleProcess {
                     config.tracing(), "coffer-metaserver", config.node().name()));
             JoinedNode node = opened.add(enter(config.hosts(), surroundings.clock(), random));
             MetaServer meta = opened.add(open(node, raft, random));
+            ConfiguredToken.checkCluster(
+                    config.node(), node.identity(), meta.storedMap().orElse(ClusterMap.EMPTY));
             checkRaftAddress(meta, node.identity().node(), raft);
             ClusterKey key = node.clusterKey();
             node.renewBy(storedAuthority(meta, key, random), random);
@@ -181,14 +184,15 @@ final class MetaserverProcess implements RoleProcess {
 
     private JoinedNode enter(List<String> hosts, WallClock clock, SecureRandom random)
             throws StartException, InterruptedException {
-        return config.initialize()
-                ? JoinedNode.open(
-                        config.node(),
-                        hosts,
-                        clock,
-                        random,
-                        keys -> foundation(keys, clock, random).found(hosts).identity())
-                : JoinedNode.join(config.node(), Node.Role.METASERVER, hosts, clock, random);
+        if (!config.initialize()) {
+            return JoinedNode.join(config.node(), Node.Role.METASERVER, hosts, clock, random);
+        }
+        return JoinedNode.open(config.node(), hosts, clock, random, keys -> {
+            if (NodeIdentity.load(keys).isEmpty()) {
+                ConfiguredToken.refuseFounding(config.node());
+            }
+            return foundation(keys, clock, random).found(hosts).identity();
+        });
     }
 
     /** The authority is in the system group, and a restored metaserver gets an identity of its own, so the cluster's key is all that a backup needs. */

@@ -1,9 +1,9 @@
 package io.coffer.deploy.node;
 
 import io.coffer.common.config.HostPort;
+import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
-import java.io.File;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -48,7 +48,7 @@ public record NodeConfig(
     /** The process' directory, whether it exists or not. */
     FileSystem files() throws IOException {
         return RealFileSystem.at("/")
-                .subdirectory(new File(directory).getCanonicalPath().substring(1));
+                .subdirectory(DirectoryNames.canonical(directory).substring(1));
     }
 
     /** Where its identity and keys are. */

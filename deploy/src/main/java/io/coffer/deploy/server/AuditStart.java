@@ -1,5 +1,6 @@
 package io.coffer.deploy.server;
 
+import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.time.Ticker;
@@ -11,7 +12,6 @@ import io.coffer.gateway.audit.WebhookSink;
 import io.coffer.gateway.outbound.OutboundGuard;
 import io.coffer.gateway.outbound.Trust;
 import io.coffer.gateway.outbound.WebClient;
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -93,6 +93,6 @@ public final class AuditStart {
     }
 
     private static String fromRoot(String path) throws IOException {
-        return new File(path).getCanonicalPath().substring(1);
+        return DirectoryNames.canonical(path).substring(1);
     }
 }

@@ -2,6 +2,7 @@ package io.coffer.deploy.server;
 
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.seal.ClusterKey;
@@ -84,7 +85,7 @@ final class StoreDirectory {
         }
         try {
             FileSystem root = RealFileSystem.at("/");
-            String relative = new File(path).getCanonicalPath().substring(1);
+            String relative = DirectoryNames.canonical(path).substring(1);
             if (relative.isEmpty()) {
                 throw new StartException("the root directory can't be a store");
             }

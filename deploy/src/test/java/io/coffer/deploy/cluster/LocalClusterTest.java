@@ -151,6 +151,18 @@ final class LocalClusterTest {
     }
 
     @Test
+    void aRestoreStartsTheDataserversThatStillHaveTheirDirectories() throws Exception {
+        RealFileSystem.at(directory.toString()).deleteRecursively("dataserver-1");
+        try (LocalCluster cluster = open()) {
+            cluster.startDataservers();
+            assertThat(cluster.status())
+                    .filteredOn(line -> line.pid().isPresent())
+                    .extracting(line -> line.node().name())
+                    .containsExactly("dataserver-2");
+        }
+    }
+
+    @Test
     void whatOthersNeedIsNotRemoved() throws Exception {
         try (LocalCluster cluster = open()) {
             cluster.start(SIZE, "replica-2", ROOT);

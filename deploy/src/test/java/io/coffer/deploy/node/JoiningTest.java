@@ -1,6 +1,7 @@
 package io.coffer.deploy.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.Node;
 import io.coffer.common.io.RealFileSystem;
@@ -33,6 +34,26 @@ final class JoiningTest {
                     new JoinClient.Applicant(Node.Role.GATEWAY, "another", List.of("localhost")),
                     Duration.ofSeconds(30));
             assertThat(joined.role()).isEqualTo(Node.Role.GATEWAY);
+        }
+    }
+
+    @Test
+    void aMetaserverWithATokenNeverFoundsOrServesAClusterOfItsOwn(@TempDir Path directory) throws Exception {
+        try (SmallCluster cluster = new SmallCluster(directory)) {
+            String token = cluster.token("metaserver");
+            assertThatThrownBy(() -> cluster.startMetaserver("second", token, true))
+                    .hasMessageContaining("both 'initialize: true' and a join token");
+            assertThat(directory.resolve("second/keys")).isEmptyDirectory();
+
+            cluster.startMetaserver("second", "", true);
+            cluster.stopLast();
+            assertThatThrownBy(() -> cluster.startMetaserver("second", token, false))
+                    .hasMessageContaining("the join token is of another one");
+
+            // A metaserver that has joined may keep both settings.
+            cluster.startMetaserver("third", token, false);
+            cluster.stopLast();
+            cluster.startMetaserver("third", token, true);
         }
     }
 }

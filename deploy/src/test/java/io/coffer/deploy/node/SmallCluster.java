@@ -92,7 +92,13 @@ final class SmallCluster implements AutoCloseable {
 
     /** A further metaserver, which has the same ports at each start. */
     RoleProcess startMetaserver(String name, String token) throws Exception {
-        return startMetaserver(node(name, token), port(name + " rpc"), port(name + " raft"), port(name + " admin"));
+        return startMetaserver(name, token, false);
+    }
+
+    /** A further metaserver with a configuration of the caller's choice. */
+    RoleProcess startMetaserver(String name, String token, boolean initialize) throws Exception {
+        return startMetaserver(
+                node(name, token), initialize, port(name + " rpc"), port(name + " raft"), port(name + " admin"));
     }
 
     private RoleProcess keep(RoleProcess started) {
@@ -109,16 +115,16 @@ final class SmallCluster implements AutoCloseable {
 
     /** One more; returns it, to be stopped before the others. */
     RoleProcess startSecondMetaserver(String token) throws Exception {
-        return startMetaserver(node("meta-2", token), secondRpc, secondRaft, secondAdmin);
+        return startMetaserver(node("meta-2", token), false, secondRpc, secondRaft, secondAdmin);
     }
 
-    private RoleProcess startMetaserver(NodeConfig node, HostPort rpcAt, HostPort raftAt, HostPort adminAt)
-            throws Exception {
+    private RoleProcess startMetaserver(
+            NodeConfig node, boolean initialize, HostPort rpcAt, HostPort raftAt, HostPort adminAt) throws Exception {
         MetaserverConfig first = metaserver();
         RoleProcess started = MetaserverProcess.start(
                 new MetaserverConfig(
                         node,
-                        false,
+                        initialize,
                         new Listen(rpcAt, ""),
                         new Listen(raftAt, ""),
                         new ServerConfig.Admin(adminAt),

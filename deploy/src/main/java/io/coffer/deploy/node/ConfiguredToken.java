@@ -1,0 +1,82 @@
+package io.coffer.deploy.node;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.rpc.Invitation;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.text.SavedText;
+import io.coffer.deploy.server.StartException;
+import java.io.File;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads the join token of a node's configuration, and notices when it contradicts the rest. */
+final class ConfiguredToken {
+    private static final Logger LOG = LoggerFactory.getLogger(ConfiguredToken.class);
+    private static final int MAX_BYTES = 4096;
+
+    private ConfiguredToken() {}
+
+    /** @throws StartException if the text is not a token */
+    static Optional<Invitation> read(NodeConfig config) throws IOException, StartException {
+        String text = text(config);
+        try {
+            return text.isBlank() ? Optional.empty() : Optional.of(Invitation.parse(text));
+        } catch (IllegalArgumentException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static String text(NodeConfig config) throws IOException {
+        if (config.tokenFile().isEmpty()) {
+            return config.token();
+        }
+        File file = new File(config.tokenFile()).getAbsoluteFile();
+        FileSystem directory = RealFileSystem.at(String.valueOf(file.getParent()));
+        return SavedText.strip(SavedText.decodeLeniently(directory.readSmall(file.getName(), MAX_BYTES)));
+    }
+
+    /** A token shows that a cluster exists. A token file that is missing does not, because all metaservers may share one template. */
+    static void refuseFounding(NodeConfig config) throws IOException, StartException {
+        try {
+            if (!text(config).isBlank()) {
+                throw new StartException(
+                        "this metaserver has both 'initialize: true' and a join token:"
+                                + " set 'initialize: false' to join the token's cluster, or remove the token to found a new one");
+            }
+        } catch (FileNotFoundException e) {
+            LOG.warn(
+                    "founding a new cluster, because 'initialize' is true and there is no token in {}",
+                    config.tokenFile());
+        }
+    }
+
+    /** Refuses a metaserver that is alone in another cluster than its token's. A cluster with more nodes is in use, and keeps running. */
+    static void checkCluster(NodeConfig config, NodeIdentity identity, ClusterMap stored) throws StartException {
+        if (!isForeign(config, identity)) {
+            return;
+        }
+        String conflict = config.directory() + " belongs to cluster " + identity.cluster()
+                + ", but the join token is of another one: remove the token to stay in this cluster,"
+                + " or set 'initialize: false' and use an empty node.directory to join the other";
+        if (stored.nodes().size() == 1 && stored.nodes().containsKey(identity.node())) {
+            throw new StartException(conflict);
+        }
+        LOG.warn("{}", conflict);
+    }
+
+    private static boolean isForeign(NodeConfig config, NodeIdentity identity) {
+        try {
+            return read(config)
+                    .filter(token -> !token.isFrom(identity.authority()))
+                    .isPresent();
+        } catch (IOException | StartException e) {
+            // A node that has joined needs no token.
+            return false;
+        }
+    }
+}

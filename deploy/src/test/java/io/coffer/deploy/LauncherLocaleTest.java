@@ -1,0 +1,49 @@
+package io.coffer.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs both launchers with a script in the place of the JVM, which prints the encoding of its locale. */
+final class LauncherLocaleTest {
+    @TempDir
+    private Path home;
+
+    @ParameterizedTest
+    @CsvSource({
+        "../coffer, coffer, TZ, UTC",
+        "../coffer, coffer, LANG, xx_XX.UTF-8",
+        "src/main/package/bin/coffer, bin/coffer, TZ, UTC",
+        "src/main/package/bin/coffer, bin/coffer, LC_ALL, POSIX",
+        "src/main/package/bin/coffer, bin/coffer, LANG, xx_XX.UTF-8"
+    })
+    void withoutAUsableLocaleFileNamesAreUtf8(String source, String name, String variable, String value)
+            throws Exception {
+        Path launcher = script(name, Files.readString(Path.of(source)));
+        script("runtime/bin/java", "#!/bin/sh\nlocale charmap\n");
+        script(".mvn/find-jdk", "#!/bin/sh\necho '" + home.resolve("runtime") + "'\n");
+        script("deploy/target/tool.options", "");
+        ProcessBuilder builder = new ProcessBuilder(launcher.toString()).redirectErrorStream(true);
+        builder.environment().keySet().removeIf(key -> !key.equals("PATH"));
+        builder.environment().put(variable, value);
+        Process process = builder.start();
+
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .isEqualTo("UTF-8\n");
+        assertThat(process.waitFor()).isZero();
+    }
+
+    private Path script(String name, String text) throws IOException {
+        Path file = home.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
+        return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    }
+}
