@@ -20,6 +20,7 @@ import io.coffer.dataserver.chunk.ChunkDisk;
 import io.coffer.dataserver.chunk.ChunkMemory;
 import io.coffer.dataserver.chunk.CorruptionListener;
 import io.coffer.dataserver.chunk.LocalChunkStore;
+import io.coffer.dataserver.chunk.OwnChunks;
 import io.coffer.dataserver.disk.DiskDirectory;
 import io.coffer.dataserver.disk.DiskMissingException;
 import io.coffer.dataserver.disk.DiskRefusedException;
@@ -28,6 +29,8 @@ import io.coffer.dataserver.repair.RepairEngine;
 import io.coffer.dataserver.repair.RepairQueue;
 import io.coffer.dataserver.repair.RunningRepair;
 import io.coffer.dataserver.repair.StrayChunks;
+import io.coffer.dataserver.rpc.ChunkServerOptions;
+import io.coffer.dataserver.rpc.InProcessChunkStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,6 +67,7 @@ public final class DataServer implements AutoCloseable {
     private final IndexMemory indexMemory;
     private final ChunkMemory memory;
     private final LocalChunkStore store;
+    private final InProcessChunkStore inProcess;
     private final Maintenance maintenance;
     private final WallClock clock;
     private final Ticker ticker;
@@ -85,6 +89,8 @@ public final class DataServer implements AutoCloseable {
         this.memory = memory;
         this.ticker = surroundings.ticker();
         this.store = new LocalChunkStore(disks, surroundings.corruptions());
+        this.inProcess =
+                new InProcessChunkStore(store, ChunkServerOptions.DEFAULT.threadsPerDisk(), surroundings.threads());
         this.clock = surroundings.clock();
         this.random = surroundings.random();
         this.threads = surroundings.threads();
@@ -241,9 +247,14 @@ public final class DataServer implements AutoCloseable {
         return disks;
     }
 
-    /** The chunks, for callers in this process and the RPC service alike. */
+    /** The chunks, by calls that block on the disks: for the chunk server, which makes them on each disk's own threads. */
     public LocalChunkStore chunkStore() {
         return store;
+    }
+
+    /** The chunks for callers in this process, whom a hanging disk holds up only until a deadline. */
+    public OwnChunks chunks() {
+        return inProcess;
     }
 
     /** The state and space of the disks that are open. */
@@ -330,13 +341,22 @@ public final class DataServer implements AutoCloseable {
         ObeyedMaps obeyed = obeying(maps);
         RepairEngine engine = new RepairEngine(
                 new RepairEngine.Surroundings(
-                        node, store, stores, obeyed, group, copyThreads, this::doubtfulVolumes, clock, ticker, random),
+                        node,
+                        inProcess,
+                        stores,
+                        obeyed,
+                        group,
+                        copyThreads,
+                        this::doubtfulVolumes,
+                        clock,
+                        ticker,
+                        random),
                 pace,
                 queue);
         RepairRate rate = new RepairRate(ticker);
         store.reportRepair(() -> new RepairReport(
                 rate.perSecond(engine.done().copiedBytes()), engine.waitingChunks(), engine.progress()));
-        return RunningRepair.start(engine, new StrayChunks(node, store, stores, obeyed), copyThreads, threads);
+        return RunningRepair.start(engine, new StrayChunks(node, inProcess, stores, obeyed), copyThreads, threads);
     }
 
     private Map<DiskId, Set<VolumeId>> doubtfulVolumes() {
@@ -355,17 +375,11 @@ public final class DataServer implements AutoCloseable {
         return new ObeyedMaps(maps, disks);
     }
 
-    /** Commits what waits, makes the indexes durable and gives the disks back. */
+    /** Commits what waits, makes the indexes durable and gives the disks back, except those that hang. */
     @Override
     public void close() {
+        inProcess.close();
         maintenance.close();
-        for (ChunkDisk disk : disks) {
-            try {
-                disk.close();
-            } catch (IOException e) {
-                LOG.warn("disk {} didn't close well: {}", disk.path(), e.getMessage(), e);
-            }
-        }
         indexMemory.close();
     }
 }

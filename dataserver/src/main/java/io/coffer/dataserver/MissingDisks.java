@@ -42,7 +42,7 @@ final class MissingDisks implements AutoCloseable {
         this.server = server;
         this.node = node;
         this.group = group;
-        this.registration = new NodeRegistration(group, server.chunkStore());
+        this.registration = new NodeRegistration(group, server.chunks());
         this.thread = threads.unstarted("missing-disks", this::run);
     }
 

@@ -1,11 +1,16 @@
 package io.coffer.common.sim;
 
+import io.coffer.common.concurrent.CoarseWait;
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.io.BuffersExhaustedException;
+import io.coffer.common.io.PooledBuffer;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -113,6 +118,38 @@ public final class SimulatedWaits {
             throw new TimeoutException();
         }
         return simulation == null || time <= 0 ? future.get(time, unit) : future.get();
+    }
+
+    @InsteadOf(value = CoarseWait.class, isStatic = true)
+    public static Object get(CompletableFuture<?> future, long nanos)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        return get(future, nanos, TimeUnit.NANOSECONDS);
+    }
+
+    @InsteadOf(ExecutorService.class)
+    public static boolean awaitTermination(ExecutorService pool, long time, TimeUnit unit) throws InterruptedException {
+        Simulation simulation = Simulation.ofCurrentThread();
+        return simulation == null || time <= 0
+                ? pool.awaitTermination(time, unit)
+                : withinTime(simulation, unit.toNanos(time), () -> pool.awaitTermination(1, TimeUnit.DAYS));
+    }
+
+    @InsteadOf(BufferPool.class)
+    public static PooledBuffer acquire(BufferPool pool, Duration timeout)
+            throws BuffersExhaustedException, InterruptedException {
+        Simulation simulation = Simulation.ofCurrentThread();
+        if (simulation == null) {
+            return pool.acquire(timeout);
+        }
+        PooledBuffer[] taken = new PooledBuffer[1];
+        boolean inTime = withinTime(simulation, timeout.toNanos(), () -> {
+            try {
+                taken[0] = pool.acquire(Duration.ofDays(1));
+            } catch (BuffersExhaustedException e) {
+                throw new ExecutionException(e);
+            }
+        });
+        return inTime ? taken[0] : pool.acquire(Duration.ZERO);
     }
 
     @InsteadOf(Thread.class)

@@ -3,16 +3,24 @@ package io.coffer.dataserver.background;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.time.Ticker;
 import io.coffer.dataserver.chunk.ChunkDisk;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Keeps a store's disks in order. Each disk has a thread of its own, so that one that hangs stops nobody else's upkeep. */
+/**
+ * Keeps a store's disks in order. Each disk has a thread of its own, so that one that hangs stops nobody else's upkeep. One more
+ * thread notices such disks.
+ */
 public final class Maintenance implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Maintenance.class);
     private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration TICK = Duration.ofSeconds(1);
 
     private final MaintenanceRates rates;
     private final RandomGenerator random;
@@ -20,53 +28,91 @@ public final class Maintenance implements AutoCloseable {
     private final Threads threads;
 
     /** One for each disk, running. */
-    private final List<Thread> running = new CopyOnWriteArrayList<>();
+    private final List<Upkeep> running = new CopyOnWriteArrayList<>();
 
     private final CountDownLatch closing = new CountDownLatch(1);
+    private final CountDownLatch closed = new CountDownLatch(1);
+
+    private record Upkeep(ChunkDisk disk, Thread thread) {}
 
     public Maintenance(MaintenanceRates rates, Ticker ticker, RandomGenerator random, Threads threads) {
         this.rates = rates;
         this.random = random;
         this.ticker = ticker;
         this.threads = threads;
+        threads.unstarted("hang watch", this::watch).start();
     }
 
-    /** Keeps a disk in order from now on. */
+    /** Keeps a disk in order from now on, and closes it in the end. */
     public void start(ChunkDisk disk) {
         DiskMaintenance maintenance = new DiskMaintenance(disk, rates, random.nextLong());
         Thread thread = threads.unstarted("maintenance " + disk.path(), () -> run(maintenance));
-        running.add(thread);
+        running.add(new Upkeep(disk, thread));
         thread.start();
     }
 
     private void run(DiskMaintenance disk) {
         long before = ticker.nanos();
-        while (pause()) {
+        while (pause(closing, PAUSE)) {
             long now = ticker.nanos();
             disk.step(now - before);
             before = now;
         }
     }
 
+    private void watch() {
+        while (pause(closed, TICK)) {
+            running.forEach(upkeep -> upkeep.disk().hangWatch().tick());
+        }
+    }
+
     /** Returns whether to go on. */
-    private boolean pause() {
+    private static boolean pause(CountDownLatch end, Duration time) {
         try {
-            return !closing.await(PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+            return !end.await(time.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             return false;
         }
     }
 
-    /** Ends after the steps under way. */
+    /** Closes the disks after the steps under way, side by side. A disk that hangs is left as a crash would leave it. */
     @Override
     public void close() {
         closing.countDown();
         try {
-            for (Thread thread : running) {
-                thread.join();
+            List<Upkeep> ends = running.stream().map(this::beginClosing).toList();
+            for (Upkeep end : ends) {
+                awaitEnd(end);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            closed.countDown();
+        }
+    }
+
+    private Upkeep beginClosing(Upkeep upkeep) {
+        ChunkDisk disk = upkeep.disk();
+        Thread thread = threads.unstarted("close " + disk.path(), () -> {
+            try {
+                upkeep.thread().join();
+                disk.close();
+            } catch (IOException | InterruptedException e) {
+                LOG.warn("disk {} didn't close well: {}", disk.path(), e.getMessage(), e);
+            }
+        });
+        thread.start();
+        return new Upkeep(disk, thread);
+    }
+
+    private static void awaitEnd(Upkeep upkeep) throws InterruptedException {
+        while (!upkeep.thread().join(TICK)) {
+            if (upkeep.disk().hangWatch().hangs()) {
+                LOG.warn(
+                        "disk {} is not closed, because it does not answer",
+                        upkeep.disk().path());
+                return;
+            }
         }
     }
 }

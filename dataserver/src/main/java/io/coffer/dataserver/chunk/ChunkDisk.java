@@ -10,8 +10,10 @@ import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.PendingCalls;
 import io.coffer.dataserver.disk.DiskDirectory;
 import io.coffer.dataserver.disk.DiskOptions;
+import io.coffer.dataserver.disk.HangWatch;
 import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.disk.Region;
 import io.coffer.dataserver.format.ChunkEntry;
@@ -240,7 +242,7 @@ public final class ChunkDisk implements AutoCloseable {
         }
     }
 
-    ChunkWriter create(ChunkDescriptor descriptor) throws ChunkException {
+    LocalChunkWriter create(ChunkDescriptor descriptor) throws ChunkException {
         requireRoomForMore();
         ChunkKey key = ChunkKey.of(descriptor.address());
         BusyChunks.Busy mine = busy.tryBegin(key, true);
@@ -252,7 +254,7 @@ public final class ChunkDisk implements AutoCloseable {
             if (lookup(key) != null) {
                 throw new ChunkException(ChunkError.EXISTS, key + " exists");
             }
-            ChunkWriter writer = writer(descriptor, WritePurpose.CREATE, 0, mine);
+            LocalChunkWriter writer = writer(descriptor, WritePurpose.CREATE, 0, mine);
             begun = true;
             return writer;
         } finally {
@@ -262,8 +264,27 @@ public final class ChunkDisk implements AutoCloseable {
         }
     }
 
+    /** Like {@link #create}, but null if memory doesn't suffice to open the writer. It never waits for the disk. */
+    @Nullable
+    LocalChunkWriter tryCreate(ChunkDescriptor descriptor) throws ChunkException {
+        requireRoomForMore();
+        ChunkKey key = ChunkKey.of(descriptor.address());
+        BusyChunks.Busy mine = busy.tryBegin(key, true);
+        if (mine == null) {
+            return null;
+        }
+        long recordBytes = RecordLayout.recordBytes(descriptor.length());
+        Region region =
+                reads.isKnownAbsent(key) ? disk.tryReserve(key.volume().value(), key.index(), recordBytes) : null;
+        if (region == null) {
+            mine.end();
+            return null;
+        }
+        return writer(descriptor, WritePurpose.CREATE, 0, mine, region);
+    }
+
     /** Like a creation, but takes the place of what is there. */
-    ChunkWriter replace(ChunkDescriptor descriptor) throws ChunkException {
+    LocalChunkWriter replace(ChunkDescriptor descriptor) throws ChunkException {
         requireRoomForMore();
         ChunkKey key = ChunkKey.of(descriptor.address());
         BusyChunks.Busy mine = busy.begin(key);
@@ -301,12 +322,12 @@ public final class ChunkDisk implements AutoCloseable {
         }
     }
 
-    private ChunkWriter writerOrEnd(
+    private LocalChunkWriter writerOrEnd(
             ChunkDescriptor descriptor, WritePurpose purpose, long version, BusyChunks.Busy mine)
             throws ChunkException {
         boolean begun = false;
         try {
-            ChunkWriter writer = writer(descriptor, purpose, version, mine);
+            LocalChunkWriter writer = writer(descriptor, purpose, version, mine);
             begun = true;
             return writer;
         } finally {
@@ -316,11 +337,18 @@ public final class ChunkDisk implements AutoCloseable {
         }
     }
 
-    private ChunkWriter writer(ChunkDescriptor descriptor, WritePurpose purpose, long version, BusyChunks.Busy mine)
+    private LocalChunkWriter writer(
+            ChunkDescriptor descriptor, WritePurpose purpose, long version, BusyChunks.Busy mine)
             throws ChunkException {
         ChunkKey key = ChunkKey.of(descriptor.address());
         long recordBytes = RecordLayout.recordBytes(descriptor.length());
         Region region = disk.reserve(key.volume().value(), key.index(), recordBytes, purpose == WritePurpose.MOVE);
+        return writer(descriptor, purpose, version, mine, region);
+    }
+
+    private LocalChunkWriter writer(
+            ChunkDescriptor descriptor, WritePurpose purpose, long version, BusyChunks.Busy mine, Region region) {
+        ChunkKey key = ChunkKey.of(descriptor.address());
         LocalChunkWriter.Ending ending = new LocalChunkWriter.Ending() {
             @Override
             public void admit() throws ChunkException {
@@ -451,6 +479,10 @@ public final class ChunkDisk implements AutoCloseable {
         return epochs.getOrDefault(key.volume(), entry.volumeEpoch());
     }
 
+    public HangWatch hangWatch() {
+        return disk.health().hangWatch();
+    }
+
     public DiskStatus status() {
         return new DiskStatus(
                 id(),
@@ -471,7 +503,7 @@ public final class ChunkDisk implements AutoCloseable {
 
     /** Returns whether there was anything new to remember. */
     public boolean storeObeyed() {
-        return disk.directory().storeObeyed();
+        return hangWatch().calls().call(PendingCalls.Kind.WRITE, disk.directory()::storeObeyed);
     }
 
     public ChunkCounters.Snapshot counters() {
@@ -507,10 +539,10 @@ public final class ChunkDisk implements AutoCloseable {
             disk.stop();
             indexWriter.close();
             if (!disk.directory().readOnly() && disk.health().isReadable()) {
-                indexWriter.seal();
+                hangWatch().calls().run(PendingCalls.Kind.WRITE, indexWriter::seal);
             }
         } finally {
-            index.close();
+            hangWatch().calls().run(PendingCalls.Kind.WRITE, index::close);
             disk.close();
         }
     }

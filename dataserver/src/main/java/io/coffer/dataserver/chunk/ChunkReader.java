@@ -6,7 +6,6 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.LocatedChunk;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
-import io.coffer.common.io.StorageFile;
 import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.disk.Segment;
 import io.coffer.dataserver.disk.SegmentDamagedException;
@@ -78,18 +77,59 @@ final class ChunkReader {
                 return Outcome.GONE;
             }
             try {
-                int[] checksums = located.table();
-                if (checksums == null) {
-                    checksums = entry.needsTable() ? table(segment, key, entry) : entry.checksums();
-                }
-                boolean verified = checksums != null && read(segment, entry, checksums, offset, target, pieces);
-                return verified ? new Outcome(Result.DONE, checksums) : Outcome.MISMATCH;
+                return read(segment, fromDisk(segment), key, located, offset, target, pieces);
             } finally {
                 segment.unpin();
             }
         } catch (SegmentDamagedException | EOFException e) {
             return Outcome.MISMATCH;
         }
+    }
+
+    /** The same from the page cache alone. Any result but DONE says nothing about the chunk. */
+    Outcome tryRead(ChunkKey key, HotChunks.Hot located, long offset, ByteBuffer target) {
+        Segment segment = disk.segment(located.entry().place().segment());
+        if (segment == null || !segment.tryPin(located.entry().place().generation())) {
+            return Outcome.GONE;
+        }
+        try {
+            return read(segment, segment.file()::readCached, key, located, offset, target, null);
+        } catch (IOException e) {
+            return Outcome.MISMATCH;
+        } finally {
+            segment.unpin();
+        }
+    }
+
+    /** The bytes of a pinned segment. */
+    private interface Source {
+        /** Returns whether the target was filled. */
+        boolean fill(ByteBuffer target, long position) throws IOException;
+    }
+
+    private static Source fromDisk(Segment segment) {
+        return (target, position) -> {
+            segment.file().readFully(target, position);
+            return true;
+        };
+    }
+
+    private Outcome read(
+            Segment segment,
+            Source source,
+            ChunkKey key,
+            HotChunks.Hot located,
+            long offset,
+            ByteBuffer target,
+            int @Nullable [] pieces)
+            throws IOException {
+        ChunkEntry entry = located.entry();
+        int[] checksums = located.table();
+        if (checksums == null) {
+            checksums = entry.needsTable() ? table(segment, source, key, entry) : entry.checksums();
+        }
+        boolean verified = checksums != null && read(source, entry, checksums, offset, target, pieces);
+        return verified ? new Outcome(Result.DONE, checksums) : Outcome.MISMATCH;
     }
 
     /**
@@ -134,7 +174,7 @@ final class ChunkReader {
     }
 
     private boolean read(
-            Segment segment, ChunkEntry entry, int[] checksums, long offset, ByteBuffer target, int @Nullable [] pieces)
+            Source source, ChunkEntry entry, int[] checksums, long offset, ByteBuffer target, int @Nullable [] pieces)
             throws IOException {
         int firstBlock = (int) (offset / BlockChecksums.BLOCK_SIZE);
         long start = entry.place().offset() + entry.dataOffset();
@@ -149,7 +189,7 @@ final class ChunkReader {
             if (inBlock == 0 && wholeEnd > position) {
                 step = Math.min(STEP_BYTES, wholeEnd - position);
                 target.limit(target.position() + (int) step);
-                verified = readWhole(segment.file(), start + position, checksums, position, target);
+                verified = readWhole(source, start + position, checksums, position, target);
                 target.limit(limit);
                 if (pieces != null && verified) {
                     int block = (int) (position / BlockChecksums.BLOCK_SIZE);
@@ -158,7 +198,7 @@ final class ChunkReader {
             } else {
                 step = Math.min(BlockChecksums.BLOCK_SIZE - inBlock, end - position);
                 Part part = new Part(position, (int) step, firstBlock);
-                verified = readPart(segment.file(), start, entry, checksums, part, target, pieces);
+                verified = readPart(source, start, entry, checksums, part, target, pieces);
             }
             position += step;
         }
@@ -166,10 +206,12 @@ final class ChunkReader {
     }
 
     /** Whole blocks go straight into the target. */
-    private static boolean readWhole(StorageFile file, long at, int[] checksums, long position, ByteBuffer target)
+    private static boolean readWhole(Source source, long at, int[] checksums, long position, ByteBuffer target)
             throws IOException {
         int before = target.position();
-        file.readFully(target, at);
+        if (!source.fill(target, at)) {
+            return false;
+        }
         target.position(before);
         return BlockChecksums.firstMismatch(target, checksums, (int) (position / BlockChecksums.BLOCK_SIZE)) < 0;
     }
@@ -179,7 +221,7 @@ final class ChunkReader {
 
     /** A block of which only a part is wanted is read and verified as a whole. */
     private boolean readPart(
-            StorageFile file,
+            Source source,
             long start,
             ChunkEntry entry,
             int[] checksums,
@@ -192,8 +234,8 @@ final class ChunkReader {
         int blockBytes = (int) Math.min(BlockChecksums.BLOCK_SIZE, entry.length() - blockStart);
         try (PooledBuffer pooled = acquire()) {
             ByteBuffer scratch = pooled.buffer().limit(blockBytes);
-            file.readFully(scratch, start + blockStart);
-            if (BlockChecksums.firstMismatch(scratch.flip(), checksums, block) >= 0) {
+            if (!source.fill(scratch, start + blockStart)
+                    || BlockChecksums.firstMismatch(scratch.flip(), checksums, block) >= 0) {
                 return false;
             }
             ByteBuffer bytes = scratch.slice((int) (part.position() - blockStart), part.wanted());
@@ -207,10 +249,16 @@ final class ChunkReader {
 
     /** The table out of the record, or null if the record isn't that chunk's or damaged. */
     int @Nullable [] table(Segment segment, ChunkKey key, ChunkEntry entry) throws IOException {
+        return table(segment, fromDisk(segment), key, entry);
+    }
+
+    private int @Nullable [] table(Segment segment, Source source, ChunkKey key, ChunkEntry entry) throws IOException {
         try (PooledBuffer pooled = acquire()) {
             ByteBuffer head =
                     pooled.buffer().limit(RecordLayout.HEADER_BYTES + RecordLayout.tableBytes(entry.length()));
-            segment.file().readFully(head, entry.place().offset());
+            if (!source.fill(head, entry.place().offset())) {
+                return null;
+            }
             Optional<RecordHeader> header = RecordHeader.decode(
                     head.flip(), segment.header(), entry.place().offset());
             boolean expected = header.isPresent()

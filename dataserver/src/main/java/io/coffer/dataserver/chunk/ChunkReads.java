@@ -5,6 +5,7 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.LocatedChunk;
 import io.coffer.common.io.BuffersExhaustedException;
+import io.coffer.common.io.PendingCalls;
 import io.coffer.dataserver.disk.DiskHealth;
 import io.coffer.dataserver.format.ChunkEntry;
 import io.coffer.dataserver.format.ChunkKey;
@@ -13,6 +14,7 @@ import io.coffer.dataserver.index.IndexException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,19 +59,60 @@ final class ChunkReads {
     ChunkEntry lookup(ChunkKey key) throws ChunkException {
         RecentEntries.Recent fresh = recent.get(key);
         try {
-            return fresh != null ? fresh.entry() : index.get(key);
+            return fresh != null ? fresh.entry() : fromIndex(key);
         } catch (IndexException e) {
             throw indexFailed(e);
         }
     }
 
-    private HotChunks.@Nullable Hot locate(ChunkKey key) throws ChunkException {
+    private @Nullable ChunkEntry fromIndex(ChunkKey key) throws IndexException {
+        return health.hangWatch()
+                .calls()
+                .call(PendingCalls.Kind.READ, () -> Optional.ofNullable(index.get(key)))
+                .orElse(null);
+    }
+
+    /** Whether memory alone tells that there is no such chunk. */
+    boolean isKnownAbsent(ChunkKey key) {
+        return recent.get(key) == null && index.isKnownAbsent(key);
+    }
+
+    /** Reads from memory alone. If that fails for any reason it returns false, and {@link #read} finds out why. */
+    boolean tryRead(ChunkKey key, long offset, ByteBuffer target) {
         long stamp = hot.stamp(key);
+        HotChunks.Hot located = health.isReadable() ? locateInMemory(key, stamp) : null;
+        if (located == null) {
+            return false;
+        }
+        requireInside(key, located.entry(), offset, target.remaining());
+        ChunkReader.Outcome outcome = reader.tryRead(key, located, offset, target.duplicate());
+        if (outcome.result() != ChunkReader.Result.DONE) {
+            return false;
+        }
+        keepTable(key, located, outcome.table(), stamp);
+        counters.reads.increment();
+        counters.readBytes.add(target.remaining());
+        target.position(target.limit());
+        return true;
+    }
+
+    private HotChunks.@Nullable Hot locateInMemory(ChunkKey key, long stamp) {
         RecentEntries.Recent fresh = recent.get(key);
         if (fresh != null) {
             return fresh.entry() == null ? null : new HotChunks.Hot(fresh.entry(), null);
         }
         HotChunks.Hot known = hot.get(key);
+        ChunkEntry entry = known == null ? index.getCached(key) : null;
+        if (entry != null) {
+            known = new HotChunks.Hot(entry, null);
+            hot.put(key, known, stamp);
+        }
+        return known;
+    }
+
+    private HotChunks.@Nullable Hot locate(ChunkKey key) throws ChunkException {
+        long stamp = hot.stamp(key);
+        HotChunks.Hot known = locateInMemory(key, stamp);
         if (known == null) {
             ChunkEntry entry = lookup(key);
             if (entry == null) {

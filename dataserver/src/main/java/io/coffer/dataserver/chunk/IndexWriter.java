@@ -3,6 +3,7 @@ package io.coffer.dataserver.chunk;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.concurrent.Threads;
+import io.coffer.common.io.PendingCalls;
 import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.disk.Segment;
 import io.coffer.dataserver.format.Limits;
@@ -228,7 +229,7 @@ final class IndexWriter implements AutoCloseable {
     private void withPatience(Step step) throws IndexException {
         while (true) {
             try {
-                step.run();
+                disk.health().hangWatch().calls().run(PendingCalls.Kind.WRITE, step::run);
                 return;
             } catch (IndexException e) {
                 if (e.reason() != IndexException.Reason.NO_SPACE || !waitForRoom()) {

@@ -6,7 +6,6 @@ import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkPage;
-import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.Deletion;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.chunk.LocatedChunk;
@@ -15,6 +14,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.trace.Work;
+import io.coffer.dataserver.disk.HangWatch;
 import io.coffer.dataserver.format.ChunkKey;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The chunks of this node's disks. Thread-safe. Blocks on the disk; a commit's future completes on the committer's thread of its disk, so
+ * The chunks of this node's disks. Thread-safe. Blocks on the disk, so only that disk's own threads should call it; a commit's future completes on the committer's thread of its disk, so
  * what depends on it must be quick.
  *
  * <p>The highest epoch that any request named is remembered per volume, on the disk it named too; a lower one is refused from then on.
@@ -95,9 +95,33 @@ public final class LocalChunkStore implements OwnChunks {
     }
 
     @Override
-    public ChunkWriter create(ChunkDescriptor descriptor) throws ChunkException {
+    public LocalChunkWriter create(ChunkDescriptor descriptor) throws ChunkException {
         count(descriptor.length());
         return diskOf(descriptor.address()).create(descriptor);
+    }
+
+    /** Like {@link #create}, but null if that would have to wait for the disk. */
+    public @Nullable LocalChunkWriter tryCreate(ChunkDescriptor descriptor) throws ChunkException {
+        LocalChunkWriter writer = diskOf(descriptor.address()).tryCreate(descriptor);
+        if (writer != null) {
+            count(descriptor.length());
+        }
+        return writer;
+    }
+
+    /** Reads without waiting for the disk. Returns false if that isn't possible or anything is wrong; the target's position then stays. */
+    public boolean tryRead(ChunkAddress chunk, long offset, ByteBuffer target) throws ChunkException {
+        int bytes = target.remaining();
+        boolean done = diskOf(chunk).reads().tryRead(ChunkKey.of(chunk), offset, target);
+        if (done) {
+            count(bytes);
+        }
+        return done;
+    }
+
+    /** @throws ChunkException DISK_FAILED if the disk isn't here */
+    public HangWatch hangWatch(DiskId disk) throws ChunkException {
+        return disk(disk).hangWatch();
     }
 
     /** A short access costs a disk about as much as a whole block does. Repair's own calls belong to no request. */
@@ -113,7 +137,7 @@ public final class LocalChunkStore implements OwnChunks {
     }
 
     @Override
-    public ChunkWriter replace(ChunkDescriptor descriptor) throws ChunkException {
+    public LocalChunkWriter replace(ChunkDescriptor descriptor) throws ChunkException {
         return diskOf(descriptor.address()).replace(descriptor);
     }
 

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
  * Writes one record, from the caller's thread, and hands it to the committer. The bytes' checksums are computed as they pass and
  * compared with the sender's.
  */
-final class LocalChunkWriter implements ChunkWriter {
+public final class LocalChunkWriter implements ChunkWriter {
     private final LocalDisk disk;
     private final ChunkDescriptor descriptor;
     private final long version;
@@ -67,8 +67,7 @@ final class LocalChunkWriter implements ChunkWriter {
         requireOpen();
         if (checksums.bytes() + data.remaining() > descriptor.length()) {
             abandon();
-            throw new ChunkException(
-                    ChunkError.CHECKSUM_MISMATCH, "more than the announced " + descriptor.length() + " bytes");
+            throw tooLong();
         }
         try {
             checksums.update(data.duplicate());
@@ -78,6 +77,35 @@ final class LocalChunkWriter implements ChunkWriter {
             abandon();
             throw failure;
         }
+    }
+
+    /** The announced length of the chunk. */
+    public long length() {
+        return descriptor.length();
+    }
+
+    /** The error for more bytes than were announced. */
+    public ChunkException tooLong() {
+        return new ChunkException(ChunkError.CHECKSUM_MISMATCH, "more than the announced " + length() + " bytes");
+    }
+
+    /** Whether {@link #write} would take so many bytes without waiting for the disk. */
+    public boolean takesWithoutWaiting(int bytes) {
+        return !over && sink.takesWithoutWaiting(bytes);
+    }
+
+    /** Whether {@link #close} would not wait for the disk. */
+    public boolean closesWithoutWaiting() {
+        return !sink.isWriting();
+    }
+
+    /**
+     * Has the disk's committer run a task that calls {@link #commit}, if the record is short and all in memory.
+     *
+     * @return false if the task will not be run
+     */
+    public boolean tryOnCommitter(Runnable commit) {
+        return sink.isCollected() && disk.tryBeforeSync(commit);
     }
 
     private void requireOpen() throws ChunkException {

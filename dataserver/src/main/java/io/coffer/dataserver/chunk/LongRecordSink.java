@@ -51,6 +51,26 @@ final class LongRecordSink extends RecordSink {
         }
     }
 
+    @Override
+    boolean takesWithoutWaiting(int bytes) {
+        ByteBuffer piece = filling.buffer();
+        if (bytes < piece.remaining()) {
+            return true;
+        }
+        if (bytes - piece.remaining() >= piece.capacity() || isWriting()) {
+            return false;
+        }
+        if (other == null) {
+            other = memory.writing().tryAcquire().orElse(null);
+        }
+        return other != null;
+    }
+
+    @Override
+    boolean isWriting() {
+        return underWay != null && !underWay.isOver();
+    }
+
     private void beginWrite(ByteBuffer piece) throws IOException {
         awaitWrite();
         piece.flip();

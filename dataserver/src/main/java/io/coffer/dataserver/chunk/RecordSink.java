@@ -50,6 +50,21 @@ abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, L
     /** Takes all that remains in the buffer. */
     abstract void write(ByteBuffer data) throws IOException;
 
+    /** Whether {@link #write} would take so many bytes without waiting for the disk. */
+    boolean takesWithoutWaiting(int bytes) {
+        return false;
+    }
+
+    /** Whether the whole record is in memory, so that {@link #finish} is one short write. */
+    boolean isCollected() {
+        return false;
+    }
+
+    /** Whether {@link #release} would wait for the disk. */
+    boolean isWriting() {
+        return false;
+    }
+
     /** Writes what is missing; the record is complete then, and not durable. */
     abstract void finish(RecordHeader header, int[] blockChecksums) throws IOException;
 
@@ -65,6 +80,14 @@ abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, L
     /** Whether it may keep bytes in a buffer until more arrive. */
     boolean mayCollect() {
         return pooled != null || buffers.free() > buffers.count() / BUFFERS_PER_KEPT;
+    }
+
+    /** Like {@link #mayCollect}, and takes the buffer now, so that the answer stays true. */
+    boolean beginsToCollect() {
+        if (pooled == null && mayCollect()) {
+            pooled = buffers.tryAcquire().orElse(null);
+        }
+        return pooled != null;
     }
 
     /** Writes all that remains in the buffer at an offset of the record's data, and returns how much that was. */
@@ -122,6 +145,16 @@ abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, L
         Staged(BufferPool buffers, Region region, int dataOffset, long length) {
             super(buffers, region, dataOffset);
             this.length = length;
+        }
+
+        @Override
+        boolean takesWithoutWaiting(int bytes) {
+            return written == 0 && beginsToCollect();
+        }
+
+        @Override
+        boolean isCollected() {
+            return written == 0;
         }
 
         @Override

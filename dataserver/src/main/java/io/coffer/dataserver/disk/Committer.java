@@ -39,6 +39,7 @@ final class Committer implements AutoCloseable {
     /** Guarded by the lock, as are the next three. */
     private List<Pending> waiting = new ArrayList<>();
 
+    private List<Runnable> writes = new ArrayList<>();
     private boolean asleep;
     private boolean closing;
 
@@ -76,16 +77,54 @@ final class Committer implements AutoCloseable {
         try {
             if (!closing) {
                 waiting.add(pending);
-                if (asleep) {
-                    asleep = false;
-                    changed.signal();
-                }
+                wake();
                 return;
             }
         } finally {
             lock.unlock();
         }
         pending.outcome().failed(new ChunkException(ChunkError.UNAVAILABLE, "the disk is closed"));
+    }
+
+    /**
+     * Runs the write of a short record before the next group is taken, so that the commit which it submits is in that group. This spares
+     * the record another thread.
+     *
+     * @return false if the committer has ended, and will not run it
+     */
+    boolean tryBeforeSync(Runnable write) {
+        lock.lock();
+        try {
+            if (!closing) {
+                writes.add(write);
+                wake();
+            }
+            return !closing;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void wake() {
+        if (asleep) {
+            asleep = false;
+            changed.signal();
+        }
+    }
+
+    private void runWrites() {
+        List<Runnable> due;
+        lock.lock();
+        try {
+            if (writes.isEmpty()) {
+                return;
+            }
+            due = writes;
+            writes = new ArrayList<>(due.size());
+        } finally {
+            lock.unlock();
+        }
+        due.forEach(Runnable::run);
     }
 
     private void run() {
@@ -109,6 +148,7 @@ final class Committer implements AutoCloseable {
         }
         taken.subList(answered, taken.size()).forEach(pending -> failSafely(pending, why));
         rest.forEach(pending -> failSafely(pending, why));
+        runWrites();
     }
 
     private static void failSafely(Pending pending, ChunkException why) {
@@ -130,18 +170,23 @@ final class Committer implements AutoCloseable {
 
     /** All that wait; nothing only when it is time to end. */
     private List<Pending> take() {
-        lock.lock();
-        try {
-            while (waiting.isEmpty() && !closing) {
-                asleep = true;
-                changed.awaitUninterruptibly();
+        while (true) {
+            runWrites();
+            lock.lock();
+            try {
+                if (!waiting.isEmpty() || closing && writes.isEmpty()) {
+                    List<Pending> group = waiting;
+                    waiting = new ArrayList<>(group.size());
+                    return group;
+                }
+                if (writes.isEmpty()) {
+                    asleep = true;
+                    changed.awaitUninterruptibly();
+                    asleep = false;
+                }
+            } finally {
+                lock.unlock();
             }
-            asleep = false;
-            List<Pending> group = waiting;
-            waiting = new ArrayList<>(group.size());
-            return group;
-        } finally {
-            lock.unlock();
         }
     }
 

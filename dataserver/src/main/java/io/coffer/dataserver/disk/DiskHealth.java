@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a disk is still good for. It only gets worse, except that a full one may get room again. Thread-safe.
+ * What a disk is still good for. It only gets worse, except that a full one may get room again and a hanging one may answer again. Thread-safe.
  *
  * <p>After a failed write or sync nothing is written any more: what the kernel kept in memory of it may be lost or not, and no
  * later success would say. Chunks acknowledged before are still read, because they were durable, and every read is verified; they may be
@@ -40,6 +40,7 @@ public final class DiskHealth {
     }
 
     private final String path;
+    private final HangWatch hangWatch;
     private final AtomicReference<State> state = new AtomicReference<>(State.HEALTHY);
 
     /** Segments in which reads failed since the last one that went well; guarded by itself. */
@@ -49,6 +50,11 @@ public final class DiskHealth {
 
     public DiskHealth(String path) {
         this.path = path;
+        this.hangWatch = new HangWatch(path);
+    }
+
+    public HangWatch hangWatch() {
+        return hangWatch;
     }
 
     /** Takes note of a write or sync that failed, and says what that means for the caller. */
@@ -162,6 +168,9 @@ public final class DiskHealth {
     }
 
     public Disk.State state() {
+        if (hangWatch.hasFailed()) {
+            return Disk.State.FAILED;
+        }
         return switch (state.get().condition) {
             case HEALTHY -> Disk.State.HEALTHY;
             case FULL, READ_ONLY -> Disk.State.READ_ONLY;
@@ -170,6 +179,9 @@ public final class DiskHealth {
     }
 
     public String reason() {
+        if (hangWatch.hasFailed()) {
+            return hangWatch.reason();
+        }
         State now = state.get();
         return now.condition == Condition.FULL ? "full: " + now.reason : now.reason;
     }

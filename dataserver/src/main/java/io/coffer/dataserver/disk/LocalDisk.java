@@ -4,7 +4,9 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.NoSpaceException;
+import io.coffer.common.io.PendingCalls;
 import io.coffer.common.io.StorageFile;
+import io.coffer.common.io.WatchedFileSystem;
 import io.coffer.dataserver.format.DeadRecord;
 import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.dataserver.format.Limits;
@@ -51,8 +53,9 @@ public final class LocalDisk implements AutoCloseable {
             throws IOException {
         this.directory = directory;
         this.options = options;
-        FileSystem files = directory.files();
         health = new DiskHealth(directory.path());
+        FileSystem files =
+                new WatchedFileSystem(directory.files(), health.hangWatch().calls());
         space = new DiskSpace(files, directory.path(), health, options);
         if (directory.readOnly()) {
             health.readOnly("mounted read-only");
@@ -151,6 +154,11 @@ public final class LocalDisk implements AutoCloseable {
         return openSegments.reserve(volume, member, recordBytes, reclaiming);
     }
 
+    /** Like {@link #reserve}, but null if that would have to wait for the disk. */
+    public @Nullable Region tryReserve(long volume, int member, long recordBytes) {
+        return openSegments.tryReserve(volume, member, recordBytes);
+    }
+
     /**
      * Begins to write what remains in the buffer, {@code at} bytes into the region, past the page cache where that is possible; see
      * {@link io.coffer.common.io.StorageFile#writeUncached}. Before it is over nobody may touch the buffer, or end the region.
@@ -171,6 +179,11 @@ public final class LocalDisk implements AutoCloseable {
     /** Makes a record durable that was written into the region. */
     public void commit(Region region, CommitTicket ticket, CommitOutcome outcome) {
         committer.submit(new Pending.Append(region, ticket, outcome));
+    }
+
+    /** See {@link Committer#tryBeforeSync}. */
+    public boolean tryBeforeSync(Runnable write) {
+        return committer.tryBeforeSync(write);
     }
 
     /** Writes a mark and makes it durable. */
@@ -305,7 +318,7 @@ public final class LocalDisk implements AutoCloseable {
      * it are closed, so that {@link #trim} gives their rest to the other members. A disk whose directory was removed is given up.
      */
     public void checkSpace() throws ChunkException {
-        giveUpIfRemoved();
+        health.hangWatch().calls().run(PendingCalls.Kind.READ, this::giveUpIfRemoved);
         space.check(table.freeCount() > 0);
         if (space.isTight()) {
             long share = Limits.SEGMENTS_PER_SHARE * space.segmentBytes(openSegments.count());

@@ -12,6 +12,10 @@ public final class LongWrite {
         this.over = over;
     }
 
+    public boolean isOver() {
+        return over.isDone();
+    }
+
     /** Returns when the write is over, interrupted or not: until then the region and the buffer are in use. */
     public void await() throws IOException {
         try {

@@ -56,6 +56,27 @@ final class OpenSegments {
         }
     }
 
+    /** Room in the member's open segment; null if another segment is needed, or if its file would have to be opened. */
+    @Nullable
+    Region tryReserve(long volume, int member, long recordBytes) {
+        Slot slot = slots.get(new Stream(volume, member));
+        if (slot == null || !slot.lock.tryLock()) {
+            return null;
+        }
+        try {
+            Segment current = slot.segment;
+            if (slot.removed || current == null || !current.tryPin(current.generation())) {
+                return null;
+            }
+            slot.lastUse = clock.incrementAndGet();
+            Region region = current.reserveIfReadable(recordBytes);
+            current.unpin();
+            return region;
+        } finally {
+            slot.lock.unlock();
+        }
+    }
+
     private @Nullable Region reserveIn(Slot slot, Stream stream, long recordBytes, boolean reclaiming)
             throws ChunkException {
         slot.lock.lock();

@@ -157,6 +157,19 @@ public final class Segment {
         return pinned;
     }
 
+    /** Like {@link #pin(long)}, but also false if the file isn't open or is being closed. It never waits. */
+    public boolean tryPin(long wantedGeneration) {
+        if (generation != wantedGeneration || pins.getAndUpdate(now -> now == EXCLUSIVE ? now : now + 1) == EXCLUSIVE) {
+            return false;
+        }
+        if (generation != wantedGeneration || phase == Phase.GONE || file == null) {
+            unpin();
+            return false;
+        }
+        used = true;
+        return true;
+    }
+
     /** Pins whatever generation there is; for those who know that nobody else formats it. */
     void pin() throws IOException {
         if (!pin(generation)) {

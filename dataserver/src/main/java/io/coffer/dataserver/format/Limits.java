@@ -88,6 +88,12 @@ public final class Limits {
      */
     public static final int MAX_UNREADABLE_SEGMENTS_IN_A_ROW = 16;
 
+    /** A caller waits this long for a disk. While a call to the disk is older than this, new requests are refused at once. */
+    public static final int DISK_DEADLINE_SECONDS = 10;
+
+    /** While a call to a disk is older than this, the disk counts as failed. Linux gives a drive as long to answer a command. */
+    public static final int HUNG_DISK_FAILS_SECONDS = 30;
+
     /** Pages that can't be read in a row, after which a scan leaves the rest of the segment: a disk may take seconds for each. */
     public static final int MAX_UNREADABLE_PAGES_IN_A_ROW = 16;
 

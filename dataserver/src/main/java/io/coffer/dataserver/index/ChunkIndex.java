@@ -70,6 +70,21 @@ public final class ChunkIndex implements AutoCloseable {
         return value == null ? null : decoded(() -> ChunkEntry.decode(value));
     }
 
+    /** The chunk's entry if it is in memory, or else null. It never waits for the disk. */
+    public @Nullable ChunkEntry getCached(ChunkKey key) {
+        byte[] value = table.getCached(IndexKeys.chunk(key));
+        try {
+            return value == null || value.length == 0 ? null : ChunkEntry.decode(value);
+        } catch (FormatException e) {
+            return null; // get reports the damage
+        }
+    }
+
+    /** Whether memory alone tells that the chunk has no entry. */
+    public boolean isKnownAbsent(ChunkKey key) {
+        return table.getCached(IndexKeys.chunk(key)) == null;
+    }
+
     public void apply(IndexBatch batch) throws IndexException {
         table.write(batch.changes());
     }

@@ -1,7 +1,10 @@
 package io.coffer.dataserver.index;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import org.rocksdb.Cache;
+import org.rocksdb.Env;
 import org.rocksdb.LRUCache;
+import org.rocksdb.Priority;
 import org.rocksdb.RocksDB;
 import org.rocksdb.WriteBufferManager;
 
@@ -13,6 +16,10 @@ public final class IndexMemory implements AutoCloseable {
 
     private static final long MIN_BYTES = 4L << 20;
 
+    /** Background threads of each priority that are left to the other databases of the process. */
+    private static final int SPARE_THREADS = 2;
+
+    private final AtomicInteger indexes = new AtomicInteger();
     private final long bytes;
     private final Cache cache;
     private final WriteBufferManager writeBuffers;
@@ -29,6 +36,16 @@ public final class IndexMemory implements AutoCloseable {
     /** At most so much per disk waits to be flushed. */
     long writeBufferBytes() {
         return Math.clamp(bytes / 8, 1L << 20, 16L << 20);
+    }
+
+    /**
+     * Gives RocksDB a thread for the flushes and one for the compactions of one more index. All databases of a process share these threads,
+     * and a disk that hangs keeps those that work for it.
+     */
+    void addBackgroundThreads() {
+        int threads = SPARE_THREADS + indexes.incrementAndGet();
+        Env.getDefault().incBackgroundThreadsIfNeeded(threads, Priority.HIGH);
+        Env.getDefault().incBackgroundThreadsIfNeeded(threads, Priority.LOW);
     }
 
     Cache cache() {

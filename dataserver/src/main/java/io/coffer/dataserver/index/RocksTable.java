@@ -12,6 +12,7 @@ import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
+import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -37,6 +38,7 @@ final class RocksTable implements IndexTable {
     private final Options options;
     private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
     private final ReadOptions scanOptions = new ReadOptions().setFillCache(false);
+    private final ReadOptions cachedOptions = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
     private final RocksDB database;
     private final ReentrantReadWriteLock use = new ReentrantReadWriteLock();
 
@@ -44,6 +46,7 @@ final class RocksTable implements IndexTable {
     private boolean closed;
 
     private RocksTable(String path, IndexMemory memory, boolean readOnly) throws RocksDBException {
+        memory.addBackgroundThreads();
         // Without it RocksDB doesn't go on by itself when a full disk has room again.
         space = new SstFileManager(Env.getDefault());
         options = new Options()
@@ -91,6 +94,21 @@ final class RocksTable implements IndexTable {
             return database.get(key);
         } catch (RocksDBException e) {
             throw failure("read", e);
+        } finally {
+            end();
+        }
+    }
+
+    @Override
+    public byte @Nullable [] getCached(byte[] key) {
+        if (!use.readLock().tryLock()) {
+            return new byte[0];
+        }
+        try {
+            // RocksDB answers with an empty value or with the status Incomplete where it would have to read a file.
+            return closed ? new byte[0] : database.get(cachedOptions, key);
+        } catch (RocksDBException e) {
+            return new byte[0];
         } finally {
             end();
         }
@@ -173,6 +191,7 @@ final class RocksTable implements IndexTable {
 
     private void closeOptions() {
         scanOptions.close();
+        cachedOptions.close();
         writeOptions.close();
         options.close();
         space.close();

@@ -14,12 +14,15 @@ import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.BuffersExhaustedException;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.dataserver.chunk.OwnChunks;
+import io.coffer.dataserver.format.Limits;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -201,12 +204,14 @@ final class ChunkCopier {
             } finally {
                 pooled.forEach(PooledBuffer::close);
             }
-            writer.commit(checksums.result()).get();
+            writer.commit(checksums.result()).get(Limits.HUNG_DISK_FAILS_SECONDS, TimeUnit.SECONDS);
             return new Outcome(Result.COPIED, chunk.length(), false);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof ChunkException known
                     ? known
                     : new ChunkException(ChunkError.DISK_FAILED, "repair failed", e.getCause());
+        } catch (TimeoutException e) {
+            throw new ChunkException(ChunkError.OVERLOADED, "the disk does not answer", e);
         } catch (BuffersExhaustedException e) {
             throw new ChunkException(ChunkError.OVERLOADED, "too many copies at a time", e);
         } catch (InterruptedException e) {

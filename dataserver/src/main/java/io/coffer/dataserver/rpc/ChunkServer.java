@@ -5,6 +5,7 @@ import io.coffer.common.chunk.wire.FrameDecoder;
 import io.coffer.common.chunk.wire.FrameEncoder;
 import io.coffer.common.chunk.wire.FrameType;
 import io.coffer.common.concurrent.NamedThreads;
+import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.dataserver.chunk.LocalChunkStore;
@@ -123,13 +124,12 @@ public final class ChunkServer implements AutoCloseable {
             @Nullable SslContext tls,
             ChunkServerOptions options)
             throws IOException {
-        DiskThreads threads = new DiskThreads(disk -> store.diskIds().contains(disk), options.threadsPerDisk());
         BooleanSupplier severalDisks = () -> store.diskIds().size() > 1;
         ChunkService service = new ChunkService(
                 cluster,
                 node,
                 store,
-                threads,
+                new InProcessChunkStore(store, options.threadsPerDisk(), Threads.PLATFORM),
                 options,
                 severalDisks,
                 new DiskBudget(options.writeBytes(), severalDisks),

@@ -9,6 +9,8 @@ import java.util.function.BooleanSupplier;
 /**
  * What the connections of a server share.
  *
+ * @param store for tasks that run on a thread of their disk
+ * @param dispatching the same store for tasks that concern several disks
  * @param severalDisks whether the node has more than one now
  * @param writing the windows of all writes
  * @param reading what was read and isn't sent yet
@@ -20,11 +22,16 @@ record ChunkService(
         ClusterId cluster,
         NodeId node,
         LocalChunkStore store,
-        DiskThreads threads,
+        InProcessChunkStore dispatching,
         ChunkServerOptions options,
         BooleanSupplier severalDisks,
         DiskBudget writing,
         DiskBudget reading,
         DiskBudget streams,
         LongAdder requests,
-        LongAdder turnedAway) {}
+        LongAdder turnedAway) {
+
+    DiskThreads threads() {
+        return dispatching.threads();
+    }
+}

@@ -1,6 +1,7 @@
 package io.coffer.dataserver.rpc;
 
 import io.coffer.common.concurrent.NamedThreads;
+import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.DiskId;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ final class DiskThreads implements AutoCloseable {
 
     private final Predicate<DiskId> isHere;
     private final int threadsPerDisk;
+    private final Threads maker;
     private final List<ExecutorService> pools = new CopyOnWriteArrayList<>();
 
     /** Of the disks that were asked for. */
@@ -42,7 +44,8 @@ final class DiskThreads implements AutoCloseable {
             Thread.ofVirtual().name("chunk-call-", 0).factory());
 
     /** @param isHere whether the node has a disk now: one that was missing may come while the server runs */
-    DiskThreads(Predicate<DiskId> isHere, int threadsPerDisk) {
+    DiskThreads(Predicate<DiskId> isHere, int threadsPerDisk, Threads maker) {
+        this.maker = maker;
         this.isHere = isHere;
         this.threadsPerDisk = threadsPerDisk;
         elsewhere = new DiskQueue(waiting, Integer.MAX_VALUE);
@@ -66,7 +69,7 @@ final class DiskThreads implements AutoCloseable {
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
-                new NamedThreads("chunk-" + name));
+                new NamedThreads("chunk-" + name, maker));
         pool.allowCoreThreadTimeOut(true);
         pools.add(pool);
         return pool;
@@ -96,16 +99,17 @@ final class DiskThreads implements AutoCloseable {
         elsewhere.memoryFreed();
     }
 
-    /** Lets what runs end. */
+    /** Gives the running tasks a few seconds to end. */
     @Override
     public void close() {
         pools.forEach(ExecutorService::shutdown);
         waiting.shutdown();
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS);
         try {
             for (ExecutorService pool : pools) {
-                pool.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+                pool.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
             }
-            waiting.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+            waiting.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

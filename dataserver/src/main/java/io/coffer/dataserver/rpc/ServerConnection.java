@@ -1,5 +1,8 @@
 package io.coffer.dataserver.rpc;
 
+import static io.coffer.common.io.PendingCalls.Kind.READ;
+import static io.coffer.common.io.PendingCalls.Kind.WRITE;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import io.coffer.common.chunk.ChunkAddress;
@@ -7,6 +10,7 @@ import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkPage;
+import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.LocatedChunk;
 import io.coffer.common.chunk.wire.ChunkCodec;
 import io.coffer.common.chunk.wire.ChunkTransport;
@@ -20,6 +24,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.io.PendingCalls;
 import io.coffer.common.rpc.PeerIdentity;
 import io.coffer.common.rpc.Removal;
 import io.coffer.proto.rpc.ChunkMessages;
@@ -229,16 +234,24 @@ final class ServerConnection implements FrameReceiver {
     }
 
     /**
-     * Counts a stream that is about to begin, or refuses it if there is too much to do already.
+     * Counts a stream that is about to begin, or refuses it if there is too much to do already or its disk hangs.
      *
      * @param disk that it will keep busy; null for none in particular
      */
-    private boolean admits(int stream, @Nullable DiskId disk) throws ProtocolException {
+    private boolean admits(int stream, @Nullable DiskId disk, PendingCalls.Kind kind) throws ProtocolException {
         if (streams.containsKey(stream)) {
             throw new ProtocolException("stream " + stream + " is open");
         }
         if (draining) {
             refuse(stream, ChunkError.UNAVAILABLE, "the node is being stopped");
+            return false;
+        }
+        try {
+            if (disk != null && service.store().diskIds().contains(disk)) {
+                service.store().hangWatch(disk).requireAnswering(kind);
+            }
+        } catch (ChunkException e) {
+            refuse(stream, e.error(), String.valueOf(e.getMessage()));
             return false;
         }
         if (!DiskBudget.tryTake(service.streams(), open, disk, 1)) {
@@ -273,7 +286,7 @@ final class ServerConnection implements FrameReceiver {
     private void create(int stream, ChunkMessages.Create create) throws ProtocolException {
         ChunkDescriptor descriptor = ChunkCodec.decode(create.getInfo());
         DiskId disk = descriptor.address().disk();
-        if (!admits(stream, disk)) {
+        if (!admits(stream, disk, WRITE)) {
             return;
         }
         int window = service.options().windowBytes();
@@ -295,7 +308,7 @@ final class ServerConnection implements FrameReceiver {
                 || read.getOffset() > ChunkDescriptor.MAX_LENGTH - read.getLength()) {
             throw new ProtocolException("a read outside of any chunk");
         }
-        if (admits(stream, chunk.disk())) {
+        if (admits(stream, chunk.disk(), READ)) {
             ReadStream begun = new ReadStream(this, stream, chunk, read);
             add(begun);
             begun.begin();
@@ -303,9 +316,14 @@ final class ServerConnection implements FrameReceiver {
     }
 
     private void call(
-            int stream, @Nullable DiskId disk, String request, int timeoutMillis, CallStream.Question question)
+            int stream,
+            @Nullable DiskId disk,
+            PendingCalls.Kind kind,
+            String request,
+            int timeoutMillis,
+            CallStream.Question question)
             throws ProtocolException {
-        if (admits(stream, disk)) {
+        if (admits(stream, disk, kind)) {
             CallStream call = new CallStream(this, stream, disk, request, timeoutMillis, question);
             add(call);
             call.begin();
@@ -315,12 +333,15 @@ final class ServerConnection implements FrameReceiver {
     private void delete(int stream, ChunkMessages.Delete delete) throws ProtocolException {
         List<ChunkAddress> chunks =
                 delete.getChunksList().stream().map(ChunkCodec::decode).toList();
+        DiskId disk = onlyDiskOf(chunks);
+        ChunkStore store = disk == null ? service.dispatching() : service.store();
         call(
                 stream,
-                onlyDiskOf(chunks),
+                disk,
+                WRITE,
                 delete.getRequest(),
                 delete.getTimeoutMillis(),
-                () -> ChunkCodec.encodeDeletions(service.store().deleteAll(chunks)));
+                () -> ChunkCodec.encodeDeletions(store.deleteAll(chunks)));
     }
 
     private static @Nullable DiskId onlyDiskOf(List<ChunkAddress> chunks) {
@@ -335,6 +356,7 @@ final class ServerConnection implements FrameReceiver {
         call(
                 stream,
                 disk,
+                WRITE,
                 list.getRequest(),
                 list.getTimeoutMillis(),
                 () -> ChunkCodec.encode(
@@ -350,6 +372,7 @@ final class ServerConnection implements FrameReceiver {
         call(
                 stream,
                 chunk.disk(),
+                READ,
                 has.getRequest(),
                 has.getTimeoutMillis(),
                 () -> ChunkMessages.HasAnswer.newBuilder()
@@ -359,7 +382,7 @@ final class ServerConnection implements FrameReceiver {
 
     private void locate(int stream, ChunkMessages.Locate locate) throws ProtocolException {
         ChunkAddress chunk = ChunkCodec.decode(locate.getChunk());
-        call(stream, chunk.disk(), locate.getRequest(), locate.getTimeoutMillis(), () -> {
+        call(stream, chunk.disk(), READ, locate.getRequest(), locate.getTimeoutMillis(), () -> {
             LocatedChunk located = service.store().locate(chunk);
             LOG.debug("told where extent {} is on disk {}", chunk.extent(), chunk.disk());
             return ChunkCodec.encode(located);
@@ -368,7 +391,7 @@ final class ServerConnection implements FrameReceiver {
 
     private void repair(int stream, ChunkMessages.Repair repair) throws ProtocolException {
         ChunkAddress chunk = ChunkCodec.decode(repair.getChunk());
-        call(stream, chunk.disk(), repair.getRequest(), repair.getTimeoutMillis(), () -> {
+        call(stream, chunk.disk(), READ, repair.getRequest(), repair.getTimeoutMillis(), () -> {
             service.store().reportMissing(chunk);
             return ChunkMessages.Repairing.getDefaultInstance();
         });
@@ -378,6 +401,7 @@ final class ServerConnection implements FrameReceiver {
         call(
                 stream,
                 null,
+                READ,
                 disks.getRequest(),
                 disks.getTimeoutMillis(),
                 () -> ChunkCodec.encodeStatuses(service.store().disks()).toBuilder()
@@ -388,7 +412,7 @@ final class ServerConnection implements FrameReceiver {
     private void fence(int stream, ChunkMessages.Fence fence) throws ProtocolException {
         DiskId disk = new DiskId(IdCodec.uuid(fence.getDisk()));
         VolumeId volume = new VolumeId(fence.getVolume());
-        call(stream, disk, fence.getRequest(), fence.getTimeoutMillis(), () -> {
+        call(stream, disk, WRITE, fence.getRequest(), fence.getTimeoutMillis(), () -> {
             service.store().fence(disk, volume, fence.getEpoch());
             return ChunkMessages.Fenced.getDefaultInstance();
         });

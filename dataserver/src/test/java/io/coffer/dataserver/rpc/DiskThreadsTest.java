@@ -2,6 +2,7 @@ package io.coffer.dataserver.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.DiskId;
 import java.util.List;
 import java.util.Set;
@@ -44,7 +45,7 @@ final class DiskThreadsTest {
     @Test
     void aDiskThatComesLaterHasItsOwnThreadsToo() throws Exception {
         Set<DiskId> here = ConcurrentHashMap.newKeySet();
-        try (DiskThreads threads = new DiskThreads(here::contains, 2)) {
+        try (DiskThreads threads = new DiskThreads(here::contains, 2, Threads.PLATFORM)) {
             assertThat(threads.reading(DISK)).isSameAs(threads.writing(DISK));
             here.add(DISK);
             for (DiskQueue queue : List.of(threads.reading(DISK), threads.writing(DISK), threads.asking(DISK))) {

@@ -152,6 +152,8 @@ public final class StorageLife implements Simulation.Scenario {
             join(clients);
         }
         join(List.of(start("closing", server::close)));
+        // A disk that hangs is left open until the process ends.
+        disks.forEach(disk -> disk.disk().kill(false));
     }
 
     private void die() {

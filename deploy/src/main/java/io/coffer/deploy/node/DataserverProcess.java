@@ -77,10 +77,10 @@ final class DataserverProcess implements RoleProcess {
                     new RemoteChunkStores.Caller(
                             node.identity().cluster(),
                             node.identity().node(),
-                            data.chunkStore(),
+                            data.chunks(),
                             node.tls().chunkClient()),
                     ChunkClientOptions.DEFAULT));
-            NodeRegistration registration = new NodeRegistration(group, data.chunkStore());
+            NodeRegistration registration = new NodeRegistration(group, data.chunks());
             learnEpochs(registration, node.identity().node());
             ChunkServer server = opened.add(ChunkServer.start(
                     data.chunkStore(),

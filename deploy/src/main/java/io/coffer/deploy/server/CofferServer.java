@@ -138,8 +138,7 @@ public final class CofferServer implements AutoCloseable {
             List<DiskConfig> disks = disks(directories, identity, group.map());
             SharedFileSystems shared = SharedFileSystems.of(disks);
             DataServer data = open(openDisks(disks, shared, identity, repairs, secure));
-            ChunkStores stores =
-                    node -> node.equals(identity.node()) ? Optional.of(data.chunkStore()) : Optional.empty();
+            ChunkStores stores = node -> node.equals(identity.node()) ? Optional.of(data.chunks()) : Optional.empty();
             StoreProtection protection = new StoreProtection(
                     meta.client(),
                     config.storage().protection(),

@@ -285,8 +285,11 @@ final class ExtentWriter implements AutoCloseable {
 
     private void settle(int index, CompletableFuture<Void> commit) {
         if (!commit.isDone()) {
-            // After so short a wait, a code knows nothing of the node's other disks.
-            ChunkError error = encoder == null ? ChunkError.UNAVAILABLE : ChunkError.OVERLOADED;
+            // After so short a wait, a code knows nothing of the node's other disks. Where one node has all members,
+            // only the disk can be avoided.
+            boolean ofNode = encoder == null
+                    && volume.members().stream().map(Member::node).distinct().count() > 1;
+            ChunkError error = ofNode ? ChunkError.UNAVAILABLE : ChunkError.OVERLOADED;
             fail(index, new ChunkException(error, "no acknowledgement in time"));
             return;
         }
