@@ -22,6 +22,8 @@ import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.background.Background;
+import io.coffer.metaserver.background.BackupHold;
+import io.coffer.metaserver.background.BackupRetention;
 import io.coffer.metaserver.background.Groups;
 import io.coffer.metaserver.background.Heartbeats;
 import io.coffer.metaserver.background.LifecyclePace;
@@ -462,11 +464,12 @@ public final class MetaServer implements Closeable {
             RandomGenerator random,
             Supplier<List<String>> policies,
             Background.Pace pace,
-            LifecyclePace lifecycle) {
+            LifecyclePace lifecycle,
+            BackupRetention retention) {
         Optional<Heartbeats> heartbeats = Optional.ofNullable(cluster).map(ClusterMember::heartbeats);
         Optional.ofNullable(cluster).ifPresent(member -> member.follow(policies));
         Background started = Background.start(
-                client(), stores, groups(), clock, ticker, random, policies, heartbeats, pace, lifecycle);
+                client(), stores, groups(), clock, ticker, random, policies, heartbeats, pace, lifecycle, retention);
         opened.push(started);
         background = started;
     }
@@ -479,6 +482,11 @@ public final class MetaServer implements Closeable {
     /** Orphaned chunks that wait for an operator's word; known to the leader of the system group. Empty before background work began. */
     public Optional<HeldOrphans> heldOrphans() {
         return Optional.ofNullable(background).map(Background::heldOrphans);
+    }
+
+    /** The deleted data that are kept for the newest backup; empty before background work began. */
+    public Optional<BackupHold.Figures> keptForBackup() {
+        return Optional.ofNullable(background).map(Background::keptForBackup);
     }
 
     /** How far the cluster's repair is; known to the leader of the system group. */

@@ -19,6 +19,7 @@ import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.background.Background;
+import io.coffer.metaserver.background.BackupRetention;
 import io.coffer.metaserver.background.LifecyclePace;
 import java.nio.file.Path;
 import java.util.List;
@@ -119,7 +120,8 @@ final class ClusterUpgradeTest {
                 new Random(),
                 List::of,
                 Background.Pace.DEFAULT,
-                LifecyclePace.DEFAULT);
+                LifecyclePace.DEFAULT,
+                new BackupRetention());
     }
 
     private static void awaitVersions(MetaCluster cluster, int... numbers) {

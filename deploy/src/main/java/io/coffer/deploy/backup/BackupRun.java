@@ -12,6 +12,7 @@ import io.coffer.common.backup.ClusterPoint;
 import io.coffer.common.backup.ExpiryRule;
 import io.coffer.common.backup.job.BackupJob;
 import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.common.id.GroupId;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.image.MetadataImages;
 import java.io.ByteArrayInputStream;
@@ -133,7 +134,9 @@ final class BackupRun {
                 BackupRepository repository = job.order().takeOver()
                         ? BackupRepository.takeOver(target, place.backupKey(), owner, clock)
                         : BackupRepository.open(target, place.backupKey(), owner, clock);
+                Map<GroupId, Long> marks = jobs.beginKeeping();
                 BackupSummary made = write(repository);
+                jobs.finishKeeping(marks);
                 jobs.noteBackup(made.time().toEpochMilli());
                 LOG.info(
                         "backup {} is in {}: {} bytes, {} of them new",

@@ -9,6 +9,7 @@ import io.coffer.deploy.server.OutboundConfig;
 import io.coffer.deploy.server.ServerConfig;
 import io.coffer.gateway.profile.Layer;
 import io.coffer.gateway.profile.SwitchKeys;
+import io.coffer.metaserver.background.BackupRetention;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +33,7 @@ public record MetaserverConfig(
         Memory memory,
         ServerConfig.Tracing tracing,
         ServerConfig.Lifecycle lifecycle,
+        BackupRetention backup,
         ServerConfig.Recovery recovery,
         AuditConfig audit,
         OutboundConfig outbound,
@@ -48,6 +50,7 @@ public record MetaserverConfig(
                 new Memory(),
                 new ServerConfig.Tracing(),
                 new ServerConfig.Lifecycle(),
+                new BackupRetention(),
                 new ServerConfig.Recovery(),
                 new AuditConfig(),
                 new OutboundConfig(),

@@ -162,7 +162,8 @@ final class MetaserverProcess implements RoleProcess {
                     random,
                     () -> List.of(policy),
                     Background.Pace.DEFAULT,
-                    config.lifecycle().pace());
+                    config.lifecycle().pace(),
+                    config.backup());
             metrics.observe(opened.add(BackupWorker.start(
                     backupSource(node, meta, key), gateway.backups(), meta.watch()::current, meta.clock())));
             ServerConfig.S3 bounds = new ServerConfig.S3();

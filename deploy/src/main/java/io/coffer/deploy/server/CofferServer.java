@@ -216,7 +216,8 @@ public final class CofferServer implements AutoCloseable {
                     secure,
                     () -> List.of(policy),
                     Background.Pace.DEFAULT,
-                    config.lifecycle().pace());
+                    config.lifecycle().pace(),
+                    config.backup());
 
             MetadataCopies copies = open(MetadataCopies.start(meta, directories, identity.cluster()));
             if (directories.isNew()) {

@@ -4,6 +4,7 @@ import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.deploy.server.FigureTable.Figure;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.MetaServer.GroupStatus;
+import io.coffer.metaserver.background.BackupHold;
 import io.coffer.metaserver.background.LifecycleTally;
 import io.micrometer.core.instrument.Tags;
 import java.util.HashMap;
@@ -135,6 +136,17 @@ final class GroupFigures {
             "On the leader of the system group: chunks that no metadata name, and that wait for an operator's word",
             HeldOrphans::bytes));
 
+    /** The deleted data that are kept for the newest backup. */
+    static final List<Figure<BackupHold.Figures>> KEPT = List.of(
+            Figure.gauge(
+                    "coffer.backup.kept.bytes",
+                    "Deleted and replaced data that are kept for the newest backup, in the groups that this server leads",
+                    BackupHold.Figures::keptBytes),
+            Figure.counter(
+                    "coffer.backup.given.up.bytes",
+                    "Data that were kept for the newest backup and deleted for lack of space",
+                    BackupHold.Figures::givenUpBytes));
+
     private final MetaServer meta;
 
     GroupFigures(MetaServer meta) {
@@ -147,6 +159,10 @@ final class GroupFigures {
 
     Map<Tags, HeldOrphans> orphans() {
         return meta.heldOrphans().map(held -> Map.of(Tags.empty(), held)).orElse(Map.of());
+    }
+
+    Map<Tags, BackupHold.Figures> kept() {
+        return meta.keptForBackup().map(kept -> Map.of(Tags.empty(), kept)).orElse(Map.of());
     }
 
     Map<Tags, GroupStatus> groups() {

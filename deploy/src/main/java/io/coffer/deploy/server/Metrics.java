@@ -81,6 +81,7 @@ public final class Metrics implements AutoCloseable {
         add(figures::groups, GroupFigures.GROUP);
         add(figures::lifecycle, GroupFigures.LIFECYCLE);
         add(figures::orphans, GroupFigures.ORPHANS);
+        add(figures::kept, GroupFigures.KEPT);
         one(meta::repairOutlook, RepairFigures.OUTLOOK);
     }
 

@@ -15,6 +15,7 @@ import io.coffer.gateway.profile.SwitchKeys;
 import io.coffer.gateway.profile.Switches;
 import io.coffer.gateway.s3.S3Settings;
 import io.coffer.gateway.s3.operation.CustomerKeyRule;
+import io.coffer.metaserver.background.BackupRetention;
 import io.coffer.metaserver.background.LifecyclePace;
 import io.coffer.metaserver.consensus.RaftSettings;
 import io.coffer.metaserver.consensus.SkippedEntry;
@@ -42,6 +43,7 @@ public record ServerConfig(
         Encryption encryption,
         Tracing tracing,
         Lifecycle lifecycle,
+        BackupRetention backup,
         Recovery recovery,
         AuditConfig audit,
         OutboundConfig outbound,
@@ -60,6 +62,7 @@ public record ServerConfig(
                 new Encryption(),
                 new Tracing(),
                 new Lifecycle(),
+                new BackupRetention(),
                 new Recovery(),
                 new AuditConfig(),
                 new OutboundConfig(),
@@ -88,6 +91,7 @@ public record ServerConfig(
                 encryption,
                 tracing,
                 lifecycle,
+                backup,
                 recovery,
                 audit,
                 outbound,
@@ -108,6 +112,7 @@ public record ServerConfig(
                 encryption,
                 tracing,
                 lifecycle,
+                backup,
                 recovery,
                 audit,
                 outbound,
@@ -128,6 +133,7 @@ public record ServerConfig(
                 encryption,
                 tracing,
                 lifecycle,
+                backup,
                 recovery,
                 audit,
                 outbound,

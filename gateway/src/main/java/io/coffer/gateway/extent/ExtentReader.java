@@ -7,6 +7,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.erasure.Striping;
+import io.coffer.common.id.ExtentId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -175,6 +176,11 @@ public final class ExtentReader {
                 pieces.accept(piece.buffer());
             }
         }
+    }
+
+    /** Shows the bytes of a coded extent that was just written, and fails unless all its chunks are intact: see {@link ReadBack}. */
+    void readBack(Volume volume, ExtentId extent, long length, Pieces pieces) throws ChunkException {
+        ReadBack.of(places, volume, extent, length, pieces);
     }
 
     /** Takes the next bytes of an extent; must not keep the buffer. */

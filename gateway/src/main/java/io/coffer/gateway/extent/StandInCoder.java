@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Codes stand-ins: extents that were kept as copies because no coded volume took them. Each is written under a new id to a volume whose
- * members all have everything, read back and compared, and only then put in the place of the copies, which the metadata give back later.
+ * members all have everything, read back with its parity and compared, and only then put in the place of the copies, which the metadata give back later.
  *
  * <p>It may stop anywhere, and several gateways may work at the same stand-in: the bucket group takes one replacement, and what is left of the
  * others is deleted by their writers or found as orphans. Thread-safe.
@@ -79,7 +79,9 @@ public final class StandInCoder {
             codedBytes.add(standIn.extentLength());
             return true;
         } catch (RefusedException e) {
-            mayCount = e.refusal() != Refusal.SOURCE_CHANGED && e.refusal() != Refusal.EXTENT_TOO_OLD;
+            mayCount = e.refusal() != Refusal.SOURCE_CHANGED
+                    && e.refusal() != Refusal.EXTENT_TOO_OLD
+                    && e.refusal() != Refusal.NO_SUCH_VOLUME;
             LOG.debug("extent {} was coded in vain: {}", standIn.extent(), e.getMessage());
             return false;
         } finally {
@@ -100,11 +102,8 @@ public final class StandInCoder {
         if (!writer.missed().isEmpty()) {
             throw new ChunkException(ChunkError.UNAVAILABLE, "a member of the coded volume missed it");
         }
-        long length = standIn.extentLength();
         BlockChecksums read = new BlockChecksums();
-        reader.readAll(
-                new ExtentSlice(writer.extent(), writer.volume().id(), standIn.owner(), length, 0, length),
-                read::update);
+        reader.readBack(writer.volume(), writer.extent(), standIn.extentLength(), read::update);
         if (!Arrays.equals(written.result(), read.result())) {
             LOG.error(
                     "extent {} reads differently from extent {}, of which it was made",

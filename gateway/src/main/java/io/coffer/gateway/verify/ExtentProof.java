@@ -5,6 +5,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.erasure.Striping;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.gateway.extent.Agreement;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

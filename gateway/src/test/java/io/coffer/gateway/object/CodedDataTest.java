@@ -346,6 +346,33 @@ class CodedDataTest extends ObjectDataFixture {
         assertThat(store.chunks()).isEqualTo(3);
     }
 
+    @Test
+    void aStandInStaysIfItsParityCannotBeReadBack() throws Exception {
+        standIn(bytes(ROW));
+        fail(Fault.READ_CORRUPT, 5);
+
+        assertThat(codedWriter.standInCoder(metadata).code(waiting().getFirst()))
+                .isFalse();
+        assertThat(waiting()).hasSize(1);
+        assertThat(store.chunks()).isEqualTo(3);
+    }
+
+    @Test
+    void aStandInStaysIfItsParityDoesNotMatchItsData() throws Exception {
+        standIn(bytes(ROW));
+        store.beforeRead = () -> {
+            if (store.chunks() == 3 + 6) {
+                store.beforeRead = () -> {};
+                store.tamperSlot(5);
+            }
+        };
+
+        assertThat(codedWriter.standInCoder(metadata).code(waiting().getFirst()))
+                .isFalse();
+        assertThat(waiting()).hasSize(1);
+        assertThat(store.chunks()).isEqualTo(3);
+    }
+
     /** Does something while so many uploads wait for their next bytes; they break off afterwards. */
     private void whileStalled(int uploads, Runnable event) {
         ObjectBody body = disturbed(new byte[CELL], 65_536, () -> {

@@ -83,6 +83,11 @@ final class MemoryChunkStore implements ChunkStore {
         chunks.values().forEach(bytes -> bytes[offset] ^= 1);
     }
 
+    /** Changes the first bit of every chunk with this index. */
+    void tamperSlot(int index) {
+        chunks.forEach((place, bytes) -> bytes[0] ^= (byte) (place.index() == index ? 1 : 0));
+    }
+
     void clear() {
         chunks.clear();
         faults.clear();

@@ -10,9 +10,11 @@ import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import io.coffer.rules.Checkout;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -197,6 +199,55 @@ class RestoreIT {
             assertThat(store.stop()).isZero();
         }
         failed(restore(one, two.toString()), "still has metadata");
+    }
+
+    /** The clock moves by more than the grace of deleted bytes between the starts, and stays within that of signatures. */
+    @Test
+    void anObjectThatWasOverwrittenLongAfterTheBackupComesBack() throws Exception {
+        Path one = temp.resolve("one");
+        byte[] large = new byte[1 << 20];
+        new Random(1).nextBytes(large);
+        try (StoreProcess store = startWithClock(one, Duration.ofMinutes(-14));
+                S3Client s3 = client(store.s3())) {
+            s3.createBucket(request -> request.bucket(BUCKET));
+            s3.putObject(request -> request.bucket(BUCKET).key("gone"), RequestBody.fromBytes(new byte[3 << 20]));
+            s3.putObject(request -> request.bucket(BUCKET).key("k"), RequestBody.fromBytes(large));
+            succeeded(backup(store, " create "), "DONE");
+            s3.putObject(request -> request.bucket(BUCKET).key("k"), RequestBody.empty());
+            s3.deleteObject(request -> request.bucket(BUCKET).key("gone"));
+            assertThat(store.stop()).isZero();
+        }
+        try (StoreProcess store = startWithClock(one, Duration.ofMinutes(2));
+                S3Client s3 = client(store.s3())) {
+            Awaitility.await().atMost(PATIENCE).untilAsserted(() -> {
+                // Kept bytes are counted up to the last command.
+                s3.putObject(request -> request.bucket(BUCKET).key("tick"), RequestBody.empty());
+                try (InputStream metrics =
+                        store.admin().resolve("/metrics").toURL().openStream()) {
+                    assertThat(new String(metrics.readAllBytes(), StandardCharsets.UTF_8))
+                            .contains("coffer_backup_kept_bytes 4194304");
+                }
+            });
+            assertThat(store.stop()).isZero();
+        }
+        delete(one.resolve("meta"));
+
+        succeeded(restore(one, ""), "Nothing of the backup is lost");
+        try (StoreProcess store = StoreProcess.start(List.of(one));
+                S3Client s3 = client(store.s3())) {
+            assertThat(read(s3, "k")).isEqualTo(large);
+        }
+    }
+
+    /** The disk of the test may be nearly full. */
+    private static StoreProcess startWithClock(Path directory, Duration ahead) throws Exception {
+        return StoreProcess.start(
+                List.of(directory),
+                Map.of(
+                        "JAVA_TOOL_OPTIONS",
+                        "-Dcoffer.clock-error-millis=" + ahead.toMillis(),
+                        "COFFER_BACKUP_MIN_FREE_PERCENT",
+                        "1"));
     }
 
     @Test

@@ -92,7 +92,13 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
         reporter = new DiskReporter(calls, this::statuses, groups, orphanNotes, time);
         keeper = new VolumeKeeper(calls, groups, () -> List.of(policy.name()), false);
         replacer = new MemberReplacer(calls, groups);
-        reclaimer = new Reclaimer(calls, chunks, groups, time);
+        reclaimer = new Reclaimer(
+                calls,
+                chunks,
+                groups,
+                time,
+                new BackupHold(calls, new BackupRetention()),
+                () -> List.of(policy.name()));
         releaser = new PartReleaser(calls, groups);
         orphans = OrphanCollector.ofAll(calls, chunks, groups, time, Limits.COMMIT_LIMIT.plusHours(1), orphanNotes);
 

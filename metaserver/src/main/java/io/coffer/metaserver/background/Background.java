@@ -36,18 +36,21 @@ public final class Background implements Closeable {
     private final LifecycleTally tally;
     private final OrphanNotes notes;
     private final RepairWatch repair;
+    private final BackupHold hold;
 
     private Background(
             List<BackgroundLoop> loops,
             ExecutorService deleting,
             LifecycleTally tally,
             OrphanNotes notes,
-            RepairWatch repair) {
+            RepairWatch repair,
+            BackupHold hold) {
         this.loops = loops;
         this.deleting = deleting;
         this.tally = tally;
         this.notes = notes;
         this.repair = repair;
+        this.hold = hold;
     }
 
     /**
@@ -105,9 +108,11 @@ public final class Background implements Closeable {
             Supplier<List<String>> policies,
             Optional<Heartbeats> heartbeats,
             Pace pace,
-            LifecyclePace lifecyclePace) {
+            LifecyclePace lifecyclePace,
+            BackupRetention retention) {
         Calls calls = new Calls(client, clock, random);
         OrphanNotes notes = new OrphanNotes(calls);
+        BackupHold hold = new BackupHold(calls, retention);
         LifecycleTally tally = new LifecycleTally();
         ExecutorService deleting = deletingThreads();
         Chunks sideBySide = new Chunks(stores, deleting, Limits.DELETES_WAIT);
@@ -120,11 +125,11 @@ public final class Background implements Closeable {
                 loop(
                         ticker,
                         "reclaim",
-                        new Reclaimer(calls, sideBySide, groups, clock),
+                        new Reclaimer(calls, sideBySide, groups, clock, hold, policies),
                         Pace.BUSY_PAUSE,
                         pace.reclaim()),
                 loop(ticker, "release of parts", new PartReleaser(calls, groups), Pace.BUSY_PAUSE, pace.release()),
-                // Both delete on the same disks and note what they find there, so they take turns.
+                // They delete on the same disks and note what they find there, so they take turns.
                 new BackgroundLoop(
                         "orphans",
                         List.of(
@@ -133,6 +138,12 @@ public final class Background implements Closeable {
                                         OrphanCollector.ofAll(calls, oneDisk, groups, clock, pace.orphanAge(), notes),
                                         pace.orphanPage(),
                                         pace.orphans()),
+                                new BackgroundLoop.Task(
+                                        "search for orphans on disks that have returned",
+                                        OrphanCollector.ofReturned(
+                                                calls, oneDisk, groups, clock, pace.orphanAge(), notes),
+                                        pace.orphanPage(),
+                                        pace.reclaim()),
                                 new BackgroundLoop.Task(
                                         "deletion of orphans that an operator allows",
                                         OrphanCollector.ofAllowed(
@@ -156,6 +167,12 @@ public final class Background implements Closeable {
                         ticker,
                         "making of volumes",
                         new VolumeKeeper(calls, groups, policies, heartbeats.isEmpty()),
+                        Pace.BUSY_PAUSE,
+                        pace.volumes()),
+                loop(
+                        ticker,
+                        "deletion of volumes",
+                        new UnusedVolumes(calls, groups, policies, ticker),
                         Pace.BUSY_PAUSE,
                         pace.volumes()),
                 loop(
@@ -184,7 +201,7 @@ public final class Background implements Closeable {
                         lifecyclePace.busyPause(),
                         lifecyclePace.look()));
         loops.forEach(BackgroundLoop::start);
-        return new Background(loops, deleting, tally, notes, repair);
+        return new Background(loops, deleting, tally, notes, repair, hold);
     }
 
     private static BackgroundLoop loop(Ticker ticker, String name, Step step, Duration busyPause, Duration idlePause) {
@@ -222,6 +239,11 @@ public final class Background implements Closeable {
     /** Orphaned chunks that wait for an operator's word, as the leader of the system group knows them. */
     public HeldOrphans heldOrphans() {
         return notes.last();
+    }
+
+    /** The deleted data that are kept for the newest backup. */
+    public BackupHold.Figures keptForBackup() {
+        return hold.figures();
     }
 
     /** How far the cluster's repair is; empty unless this server leads the system group. */

@@ -133,7 +133,7 @@ final class Chunks {
     }
 
     /**
-     * Deletes chunks of one node on the caller's thread. Returns those that aren't there any more, or that nobody will ever read from there.
+     * Deletes chunks of one node on the caller's thread. Returns those that aren't there any more.
      */
     Set<ChunkAddress> delete(NodeId node, List<ChunkAddress> chunks) {
         Optional<ChunkStore> store = stores.of(node);
@@ -154,8 +154,7 @@ final class Chunks {
     }
 
     private static boolean isGone(ChunkAddress chunk, @Nullable ChunkException failure) {
-        // A failed disk's chunks are rebuilt elsewhere; should it come back, the orphan collector finds this one.
-        if (failure == null || failure.error() == ChunkError.NOT_FOUND || failure.error() == ChunkError.DISK_FAILED) {
+        if (failure == null || failure.error() == ChunkError.NOT_FOUND) {
             return true;
         }
         LOG.debug("could not delete {} on disk {}: {}", chunk.extent(), chunk.disk(), failure.getMessage());

@@ -22,6 +22,12 @@ final class Limits {
     /** When a postponed extent is tried again. */
     static final Duration POSTPONED_FOR = Duration.ofMinutes(10);
 
+    /** Volumes whose extents one search looks for. */
+    static final int VOLUMES_PER_SEARCH = 10_000;
+
+    /** How soon an unneeded volume that still held extents is searched again. */
+    static final Duration USED_VOLUMES_EVERY = Duration.ofMinutes(10);
+
     /** How long the reclaimer waits for the slowest disk before it goes on without it. */
     static final Duration DELETES_WAIT = Duration.ofSeconds(5);
 

@@ -15,7 +15,7 @@ import io.coffer.common.time.WallClock;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,13 +40,22 @@ final class OrphanCollector implements Step {
     private final WallClock clock;
     private final Duration minAge;
     private final OrphanNotes notes;
-    private final BiPredicate<HeldOrphans, DiskId> included;
+    private final Selection selection;
+
+    /** The disks of the search that is under way. */
+    private Predicate<DiskId> included = any -> false;
 
     /** The disk that was begun last; null to begin with the first. */
     private @Nullable DiskId disk;
 
     /** What is under way on it; null when it is done. */
     private @Nullable OrphanPass pass;
+
+    /** Chooses the disks of a search when it begins. */
+    @FunctionalInterface
+    private interface Selection {
+        Predicate<DiskId> of(ClusterMap map, HeldOrphans held);
+    }
 
     private OrphanCollector(
             Calls calls,
@@ -55,7 +64,7 @@ final class OrphanCollector implements Step {
             WallClock clock,
             Duration minAge,
             OrphanNotes notes,
-            BiPredicate<HeldOrphans, DiskId> included) {
+            Selection selection) {
         if (minAge.compareTo(Limits.COMMIT_LIMIT) <= 0) {
             throw new IllegalArgumentException("extents of age " + minAge + " may still be committed");
         }
@@ -65,7 +74,7 @@ final class OrphanCollector implements Step {
         this.clock = clock;
         this.minAge = minAge;
         this.notes = notes;
-        this.included = included;
+        this.selection = selection;
     }
 
     /**
@@ -76,13 +85,21 @@ final class OrphanCollector implements Step {
      */
     static OrphanCollector ofAll(
             Calls calls, Chunks chunks, Groups groups, WallClock clock, Duration minAge, OrphanNotes notes) {
-        return new OrphanCollector(calls, chunks, groups, clock, minAge, notes, (held, disk) -> true);
+        return new OrphanCollector(calls, chunks, groups, clock, minAge, notes, (map, held) -> disk -> true);
     }
 
     /** One that goes through those disks alone for which there is an operator's word, so that he needn't wait for the next search. */
     static OrphanCollector ofAllowed(
             Calls calls, Chunks chunks, Groups groups, WallClock clock, Duration minAge, OrphanNotes notes) {
-        return new OrphanCollector(calls, chunks, groups, clock, minAge, notes, HeldOrphans::isAllowed);
+        return new OrphanCollector(calls, chunks, groups, clock, minAge, notes, (map, held) -> held::isAllowed);
+    }
+
+    /** One that goes through a disk as soon as it returns, to carry out the deletions that it has missed. */
+    static OrphanCollector ofReturned(
+            Calls calls, Chunks chunks, Groups groups, WallClock clock, Duration minAge, OrphanNotes notes) {
+        ReturningDisks returning = ReturningDisks.afterLoss();
+        return new OrphanCollector(
+                calls, chunks, groups, clock, minAge, notes, (map, held) -> returning.look(map)::contains);
     }
 
     /** Compares one page of one disk. {@code DONE} after the last page of the last disk. */
@@ -109,11 +126,13 @@ final class OrphanCollector implements Step {
     /** The disk behind the one before, in the order of ids. */
     private @Nullable OrphanPass next(ClusterMap map)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
-        HeldOrphans held = notes.read();
         DiskId before = disk;
+        if (before == null) {
+            included = selection.of(map, notes.read());
+        }
         Optional<Disk> next = map.disks().values().stream()
                 .filter(candidate -> before == null || candidate.id().value().compareTo(before.value()) > 0)
-                .filter(candidate -> included.test(held, candidate.id()))
+                .filter(candidate -> included.test(candidate.id()))
                 .min(Comparator.comparing(candidate -> candidate.id().value()));
         if (next.isEmpty()) {
             return null;

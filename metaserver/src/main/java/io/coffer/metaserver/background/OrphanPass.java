@@ -40,6 +40,7 @@ final class OrphanPass {
     private final Chunks chunks;
     private final Groups groups;
     private final OrphanNotes notes;
+    private final MissedDeletions missedDeletions;
 
     /** The extent after which the next page begins; null to begin with the first. */
     private @Nullable ExtentId after;
@@ -49,6 +50,9 @@ final class OrphanPass {
 
     private final Count doubted = new Count();
     private final Count older = new Count();
+
+    /** Orphans whose deletion the disk has missed. They need no operator's word and no budget, and are in none of the other counts. */
+    private final Count missed = new Count();
 
     /** What may still be deleted; negative while the disk is counted. */
     private long budget = -1;
@@ -81,6 +85,7 @@ final class OrphanPass {
         this.chunks = chunks;
         this.groups = groups;
         this.notes = notes;
+        this.missedDeletions = new MissedDeletions(chunks);
     }
 
     /** Compares a page. {@code DONE} after the last one, or when the disk doesn't answer. */
@@ -94,7 +99,7 @@ final class OrphanPass {
             List<ChunkDescriptor> page = store.get().list(disk.id(), after, bornBefore, Limits.COMPARED_PER_STEP);
             List<ChunkDescriptor> orphans = orphans(map, page, bornBefore);
             if (budget < 0) {
-                orphans.forEach(this::count);
+                orphans.forEach(orphan -> count(map, orphan));
             } else {
                 delete(map, orphans);
             }
@@ -146,13 +151,26 @@ final class OrphanPass {
         return chunk.address().extent().birthMillis() < foundedMillis;
     }
 
-    private void count(ChunkDescriptor orphan) {
+    private boolean isDoubted(ChunkDescriptor chunk) {
+        return chunk.address().extent().birthMillis() < held.restoredMillis();
+    }
+
+    /** After a restore, members count as current without the extents that the backup lacks, so their answers prove nothing about older chunks. */
+    private boolean isMissedDeletion(ClusterMap map, ChunkDescriptor orphan) {
+        return !isDoubted(orphan) && missedDeletions.includes(map, orphan.address());
+    }
+
+    private void count(ClusterMap map, ChunkDescriptor orphan) {
         if (isOlder(orphan)) {
             older.add(orphan);
             return;
         }
+        if (isMissedDeletion(map, orphan)) {
+            missed.add(orphan);
+            return;
+        }
         young.add(orphan);
-        if (orphan.address().extent().birthMillis() < held.restoredMillis()) {
+        if (isDoubted(orphan)) {
             doubted.add(orphan);
         }
     }
@@ -182,10 +200,10 @@ final class OrphanPass {
             }
         }
         notes.change(before -> before.with(disk.id(), items).of(map.disks()::containsKey));
-        if (young.chunks == 0 || !allowed) {
+        if (missed.chunks == 0 && (young.chunks == 0 || !allowed)) {
             return Step.Progress.DONE;
         }
-        budget = young.bytes;
+        budget = allowed ? young.bytes : 0;
         return Step.Progress.MORE;
     }
 
@@ -216,15 +234,20 @@ final class OrphanPass {
     private void delete(ClusterMap map, List<ChunkDescriptor> orphans) {
         Map<ChunkAddress, ChunkDescriptor> doomed = new LinkedHashMap<>();
         for (ChunkDescriptor orphan : orphans) {
-            if (isOlder(orphan) || orphan.length() > budget) {
+            if (isOlder(orphan)) {
                 continue;
+            }
+            if (missed.chunks == 0 || !isMissedDeletion(map, orphan)) {
+                if (budget == 0 || orphan.length() > budget) {
+                    continue;
+                }
+                budget -= orphan.length();
             }
             ChunkAddress address = orphan.address();
             Volume volume = map.volumes().get(address.volume());
             long epoch = volume == null ? address.volumeEpoch() : volume.epoch();
             ChunkAddress current =
                     new ChunkAddress(disk.id(), address.volume(), epoch, address.extent(), address.index());
-            budget -= orphan.length();
             doomed.put(current, orphan);
         }
         Set<ChunkAddress> gone = chunks.delete(disk.node(), List.copyOf(doomed.keySet()));

@@ -22,6 +22,7 @@ import io.coffer.metaserver.rules.RequestWindow;
 import io.coffer.metaserver.rules.SystemGroupRules;
 import io.coffer.metaserver.state.InvariantViolation;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.content.QueueClock;
 import io.coffer.metaserver.store.AppliedIndex;
 import io.coffer.metaserver.store.GroupKind;
 import io.coffer.metaserver.store.GroupStore;
@@ -32,6 +33,7 @@ import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -135,7 +137,11 @@ public final class GroupMachine implements AutoCloseable {
         List<Integer> failed = new ArrayList<>();
         List<Outcome> outcomes = new ArrayList<>(batch.envelopes().size());
         long time = clock;
-        long lockTime = LockClock.after(lockClock, batch.stampMicros(), watched(term, batch));
+        OptionalLong watched = watched(term, batch);
+        long lockTime = LockClock.after(lockClock, batch.stampMicros(), watched.orElse(0));
+        if (store.kind() == GroupKind.BUCKET) {
+            QueueClock.advance(tx, clock, batch.stampMicros(), watched);
+        }
         for (CommandBatch.Envelope envelope : batch.envelopes()) {
             Stamp stamp = new Stamp(Math.max(time + 1, batch.stampMicros()), lockTime);
             outcomes.add(apply(tx, stamp, envelope, () -> failed.add(outcomes.size() + 1)));
@@ -216,8 +222,8 @@ public final class GroupMachine implements AutoCloseable {
     }
 
     /** Time that two leaders watched one after the other would count twice: only within a term it is one and the same. */
-    private long watched(long term, CommandBatch batch) {
-        return store.applied().term() == term ? batch.elapsedMicros() : 0;
+    private OptionalLong watched(long term, CommandBatch batch) {
+        return store.applied().term() == term ? OptionalLong.of(batch.elapsedMicros()) : OptionalLong.empty();
     }
 
     /** @param failed called if the rules fail on it */

@@ -7,6 +7,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.cluster.BackupMarks;
 import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.cluster.HeldOrphans;
@@ -70,6 +71,12 @@ final class RenewedCluster {
         long heldBefore = Math.max(nowMillis, unknown.newestMillis() + 1);
         put(HeldOrphans.NAME, HeldOrphans.NONE.restoredAt(heldBefore).encode());
         put(BackupNotes.NAME, notes.encode());
+        DocumentReply marks = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(BackupMarks.NAME));
+        if (marks != null) {
+            // The backup has copied itself as one that is running.
+            BackupMarks copied = BackupMarks.decode(marks.value());
+            put(BackupMarks.NAME, copied.finish(copied.begun()).encode());
+        }
         DocumentReply agenda = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(BackupAgenda.NAME));
         if (agenda != null) {
             put(

@@ -186,8 +186,13 @@ public final class CallerRights implements ServerInterceptor {
                 caller.role() == Node.Role.METASERVER
                         || caller.role() == Node.Role.GATEWAY
                                 && command.getSetNodeState().getState() == Node.State.LOST.toMessage();
-            case INITIALIZE_CLUSTER, REDEEM_TOKEN, NOTE_PURGE, PURGE_PARTITION, RAISE_GROUP_VERSION ->
-                caller.role() == Node.Role.METASERVER;
+            case INITIALIZE_CLUSTER,
+                    REDEEM_TOKEN,
+                    NOTE_PURGE,
+                    PURGE_PARTITION,
+                    RAISE_GROUP_VERSION,
+                    FENCE_VOLUMES,
+                    DELETE_VOLUME -> caller.role() == Node.Role.METASERVER;
             case SET_DOCUMENT -> maySee(caller, command.getSetDocument().getName());
             default -> caller.role() != Node.Role.DATASERVER;
         };

@@ -65,6 +65,9 @@ public final class Limits {
     /** Extents in one command or query of the reclaimer: 16 bytes each, a log entry holds them easily. */
     public static final int MAX_EXTENTS = 10_000;
 
+    /** Rows of extents that one query of background work reads: some ten milliseconds. */
+    public static final int SCANNED_EXTENTS = 20_000;
+
     /** Part rows released by one command: a few milliseconds of apply. */
     public static final int MAX_RELEASED = 1000;
 

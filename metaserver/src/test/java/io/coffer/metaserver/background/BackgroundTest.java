@@ -68,7 +68,8 @@ final class BackgroundTest {
                 List::of,
                 Optional.empty(),
                 PACE,
-                LifecyclePace.DEFAULT)) {
+                LifecyclePace.DEFAULT,
+                new BackupRetention())) {
             try {
                 await().until(() -> hangs.getCount() == 0);
                 metadata.tell(new NodeCommand.ReportDisk(Topology.disk(20), Disk.State.FAILED, 1000, 900, 0));

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.background;
 
+import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
@@ -11,6 +12,8 @@ import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.Deletion;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.AccountId;
@@ -23,14 +26,19 @@ import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.seal.Sealer;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.LedGroups;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.ByteBuffer;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -41,6 +49,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -88,6 +97,24 @@ public final class MemoryCluster implements ChunkStores, AutoCloseable {
     void found() {
         metadata.tell(
                 new AccountCommand.CreateAccount(new AccountId("000000000001"), "0".repeat(64), "root", "", true));
+    }
+
+    /** Gives all groups the newest version of the cluster, and lists them in the map. */
+    void upgrade() {
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
+        for (GroupId group : groups.all()) {
+            metadata.tell(group, new RaiseGroupVersion(KnownVersions.OWN.newest()));
+            metadata.given().group(new MetadataGroup(group, List.of(new NodeId(new UUID(9, 9)))));
+        }
+    }
+
+    BackupJobs backups() {
+        return new BackupJobs(metadata, new Sealer(new byte[ClusterKey.BYTES], new SecureRandom()), clock::now, random);
+    }
+
+    /** Changes the state and the free bytes of a disk in the map. It has 1,000 bytes. */
+    void report(DiskId disk, Disk.State state, long freeBytes) {
+        metadata.given().disk(metadata.map().disks().get(disk).withReport(state, 1000, freeBytes));
     }
 
     /** All groups are empty from now on. */
@@ -250,8 +277,9 @@ public final class MemoryCluster implements ChunkStores, AutoCloseable {
         }
 
         @Override
-        public boolean has(ChunkAddress chunk) {
-            throw new AssertionError("background work doesn't ask");
+        public boolean has(ChunkAddress chunk) throws ChunkException {
+            check(chunk.disk());
+            return chunks.get(chunk.disk()).containsKey(chunk.extent());
         }
 
         @Override

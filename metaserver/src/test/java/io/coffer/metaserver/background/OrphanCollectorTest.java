@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
@@ -149,6 +150,70 @@ final class OrphanCollectorTest {
         assertThatThrownBy(() -> OrphanCollector.ofAll(
                         calls, chunks, cluster.groups, time, Limits.COMMIT_LIMIT, new OrphanNotes(calls)))
                 .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void aDiskThatReturnsCarriesOutTheDeletionsThatItMissedHoweverManyTheyAre() throws Exception {
+        Calls calls = cluster.calls();
+        collector = OrphanCollector.ofReturned(calls, chunks, cluster.groups, time, MIN_AGE, new OrphanNotes(calls));
+        ExtentId committed = committed(ONE);
+        for (int i = 0; i < 20; i++) {
+            cluster.chunks.get(FIRST).remove(orphan());
+        }
+        cluster.report(SECOND, Disk.State.FAILED, 1000);
+        time.advance(Duration.ofHours(26));
+        pass();
+        assertThat(on(SECOND)).hasSize(21);
+
+        cluster.report(SECOND, Disk.State.HEALTHY, 1000);
+        pass();
+
+        assertThat(on(SECOND)).containsOnly(committed);
+        assertThat(cluster.heldOrphans()).isEqualTo(HeldOrphans.NONE);
+    }
+
+    @Test
+    void missedDeletionsTakeNoOtherOrphansWithThem() throws Exception {
+        Set<ExtentId> everywhere = Set.of(orphan(), orphan(), orphan());
+        cluster.chunks.get(FIRST).remove(orphan());
+        time.advance(Duration.ofHours(26));
+
+        pass();
+
+        assertThat(on(SECOND)).isEqualTo(everywhere);
+    }
+
+    @Test
+    void aMemberThatIsBeingFilledIsNoWitnessOfADeletion() throws Exception {
+        Member empty = new Member(NODE, FIRST).behindSince(Member.BEHIND_FROM_THE_START);
+        metadata.given()
+                .volume(new Volume(
+                        VOLUME.id(),
+                        3,
+                        "replica-2",
+                        VOLUME.scheme(),
+                        VOLUME.state(),
+                        List.of(empty, new Member(NODE, SECOND))));
+        cluster.chunks.get(FIRST).remove(orphan());
+        time.advance(Duration.ofHours(26));
+
+        pass();
+
+        assertThat(on(SECOND)).hasSize(1);
+    }
+
+    @Test
+    void afterARestoreNoMemberIsAWitnessOfADeletion() throws Exception {
+        cluster.chunks.get(FIRST).remove(orphan());
+        time.advance(Duration.ofHours(26));
+        metadata.given()
+                .document(
+                        HeldOrphans.NAME,
+                        HeldOrphans.NONE.restoredAt(time.millis()).encode());
+
+        pass();
+
+        assertThat(on(SECOND)).hasSize(1);
     }
 
     // What an operator has to be asked

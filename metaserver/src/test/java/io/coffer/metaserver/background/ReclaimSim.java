@@ -2,6 +2,8 @@ package io.coffer.metaserver.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
@@ -30,33 +32,52 @@ import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import io.coffer.metaserver.memory.MetadataCall;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Uploads and codings of stand-ins of any slowness, deletes, and background work that fails, restarts and stops between any two calls, in simulated time.
+ * Uploads and codings of stand-ins of any slowness, deletes, backups, full disks, and background work that fails, restarts and stops between any two calls, in simulated time.
  * After every step each committed extent has all its chunks; when it is quiet again, nothing else has any.
+ * So has each extent that the newest backup names, until the backup is too old or the disks are full. One volume is deleted as soon as it is empty,
+ * while writers go on using it.
  */
 @Tag(Suite.STORAGE)
 @Tag(Suite.QUICK)
 final class ReclaimSim {
     private static final Duration COMMIT_LIMIT = Limits.COMMIT_LIMIT;
     private static final int RUNS = 60;
-    private static final int STEPS = 300;
+    private static final int STEPS = 400;
+    private static final BackupRetention RETENTION = new BackupRetention(Duration.ofDays(1), 10);
+    private static final List<String> POLICIES = List.of("replica-2");
 
     private record Upload(ExtentId extent, Volume volume, GroupId group) {}
 
     /** A successor that is written and not yet committed. */
     private record Coding(ExtentId standIn, Upload coded) {}
+
+    /** A backup, and the extents that the groups named when they were copied. */
+    private static final class Backup {
+        final Map<GroupId, Long> marks;
+        final Deque<GroupId> uncopied;
+        final List<Upload> named = new ArrayList<>();
+
+        Backup(Map<GroupId, Long> marks) {
+            this.marks = marks;
+            this.uncopied = new ArrayDeque<>(new TreeMap<>(marks).keySet());
+        }
+    }
 
     @Test
     void whatIsCommittedStaysAndTheRestGoes() throws Exception {
@@ -86,6 +107,10 @@ final class ReclaimSim {
 
         final WallClock skewed;
         double faultRate;
+        boolean isFull;
+        Backup running;
+        Backup newest = new Backup(Map.of());
+        UnusedVolumes unused;
         Reclaimer reclaimer;
         OrphanCollector collector;
         OrphanCollector allowed;
@@ -96,6 +121,7 @@ final class ReclaimSim {
             long skew = random.nextLong(Duration.ofMinutes(30).toMillis());
             this.skewed = () -> time.millis() + skew;
             cluster.found();
+            cluster.upgrade();
             NodeId node = new NodeId(new UUID(1, 1));
             List<Member> members = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
@@ -107,7 +133,7 @@ final class ReclaimSim {
                 Volume volume = new Volume(
                         new VolumeId(i + 1),
                         1 + i,
-                        "replica-2",
+                        i == 2 ? "replica-2/rack" : "replica-2",
                         new ProtectionScheme.Replicated(2),
                         Volume.State.OPEN,
                         List.of(members.get(i), members.get((i + 1) % 3)));
@@ -130,8 +156,10 @@ final class ReclaimSim {
 
         private void restart() {
             Chunks chunks = new Chunks(cluster);
-            reclaimer = new Reclaimer(cluster.calls(), chunks, cluster.groups, skewed);
             Calls calls = cluster.calls();
+            reclaimer = new Reclaimer(
+                    calls, chunks, cluster.groups, skewed, new BackupHold(calls, RETENTION), () -> POLICIES);
+            unused = new UnusedVolumes(calls, cluster.groups, () -> POLICIES, time);
             OrphanNotes notes = new OrphanNotes(calls);
             collector = OrphanCollector.ofAll(calls, chunks, cluster.groups, skewed, COMMIT_LIMIT.plusHours(1), notes);
             allowed =
@@ -148,6 +176,12 @@ final class ReclaimSim {
             time.advance(Duration.ofHours(27));
             while (releaser.run() == Step.Progress.MORE) {}
             time.advance(Duration.ofSeconds(1));
+            releaser.run();
+            fill(false);
+            running = null;
+            do {
+                backUp();
+            } while (running != null);
             for (int round = 0; round < 2; round++) {
                 while (reclaimer.run() == Step.Progress.MORE) {}
                 while (collector.run() == Step.Progress.MORE) {}
@@ -169,7 +203,7 @@ final class ReclaimSim {
         }
 
         private void step() throws InterruptedException {
-            switch (random.nextInt(13)) {
+            switch (random.nextInt(17)) {
                 case 0, 1, 2 -> begin();
                 case 3, 4 -> commit();
                 case 5 -> delete();
@@ -181,8 +215,42 @@ final class ReclaimSim {
                 case 8 -> background(collector);
                 case 9 -> beginCoding();
                 case 10, 11 -> replace();
+                case 12, 13 -> backUp();
+                case 14 -> fill(random.nextInt(8) == 0);
+                case 15 -> {
+                    for (int i = random.nextInt(10); i >= 0; i--) {
+                        background(unused);
+                    }
+                }
                 default -> restart();
             }
+        }
+
+        /** Takes the next step of a backup: its marks, the copy of one group, or its end. Any of them may be its last. */
+        private void backUp() {
+            Backup backup = running;
+            running = null;
+            try {
+                if (backup == null) {
+                    running = new Backup(cluster.backups().beginKeeping());
+                } else if (backup.uncopied.isEmpty()) {
+                    newest = backup;
+                    cluster.backups().finishKeeping(backup.marks);
+                } else if (random.nextDouble() >= faultRate / 2) {
+                    GroupId group = backup.uncopied.remove();
+                    committed.values().stream()
+                            .filter(upload -> upload.group().equals(group))
+                            .forEach(backup.named::add);
+                    running = backup;
+                }
+            } catch (BackupException e) {
+                assertThat(faultRate).as(e.getMessage()).isPositive();
+            }
+        }
+
+        private void fill(boolean full) {
+            isFull = full;
+            cluster.chunks.keySet().forEach(disk -> cluster.report(disk, Disk.State.HEALTHY, full ? 50 : 1000));
         }
 
         private void begin() {
@@ -208,7 +276,7 @@ final class ReclaimSim {
                                 upload.extent().toString(), 1, content, WriteCondition.NONE, Versioning.UNVERSIONED));
                 committed.put(upload.extent(), upload);
             } catch (RefusedException e) {
-                assertThat(e.refusal()).isEqualTo(Refusal.EXTENT_TOO_OLD);
+                assertThat(e.refusal()).isIn(Refusal.EXTENT_TOO_OLD, Refusal.NO_SUCH_VOLUME);
             }
         }
 
@@ -258,7 +326,7 @@ final class ReclaimSim {
                     replaced.put(before, time.millis() + io.coffer.metaserver.state.Limits.RETIRE_GRACE.toMillis());
                 }
             } catch (RefusedException e) {
-                assertThat(e.refusal()).isIn(Refusal.SOURCE_CHANGED, Refusal.EXTENT_TOO_OLD);
+                assertThat(e.refusal()).isIn(Refusal.SOURCE_CHANGED, Refusal.EXTENT_TOO_OLD, Refusal.NO_SUCH_VOLUME);
                 if (random.nextBoolean()) {
                     cluster.chunks.values().forEach(disk -> disk.remove(coded.extent()));
                 }
@@ -275,12 +343,25 @@ final class ReclaimSim {
             }
         }
 
+        private boolean isReadable(Upload upload) {
+            return metadata.map().volumes().containsKey(upload.volume().id())
+                    && cluster.isComplete(upload.volume(), upload.extent());
+        }
+
         private void check() {
             replaced.values().removeIf(until -> until <= skewed.millis());
-            assertThat(replaced.keySet())
-                    .allMatch(upload -> cluster.isComplete(upload.volume(), upload.extent()), "is still readable");
-            assertThat(committed.values())
-                    .allMatch(upload -> cluster.isComplete(upload.volume(), upload.extent()), "has all its chunks");
+            assertThat(replaced.keySet()).allMatch(this::isReadable, "is still readable");
+            assertThat(committed.values()).allMatch(this::isReadable, "has all its chunks");
+            check(newest);
+            if (running != null) {
+                check(running);
+            }
+        }
+
+        private void check(Backup backup) {
+            long oldest = skewed.millis() - RETENTION.keepDeleted().toMillis();
+            backup.named.removeIf(upload -> isFull || backup.marks.get(upload.group()) <= oldest);
+            assertThat(backup.named).allMatch(this::isReadable, "is kept for its backup");
         }
     }
 }

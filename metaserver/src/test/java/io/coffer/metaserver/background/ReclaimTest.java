@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
@@ -55,7 +56,7 @@ final class ReclaimTest {
 
     private final MemoryMetadata metadata = cluster.metadata;
     private final Chunks chunks = new Chunks(cluster);
-    private final Reclaimer reclaimer = new Reclaimer(cluster.calls(), chunks, cluster.groups, time);
+    private final Reclaimer reclaimer = reclaimer(chunks);
     private final Random random = new Random(3);
 
     @BeforeEach
@@ -63,6 +64,17 @@ final class ReclaimTest {
         cluster.addDisk(NODE, FIRST);
         cluster.addDisk(NODE, SECOND);
         metadata.given().volume(VOLUME);
+    }
+
+    private Reclaimer reclaimer(Chunks through) {
+        Calls calls = cluster.calls();
+        return new Reclaimer(
+                calls,
+                through,
+                cluster.groups,
+                time,
+                new BackupHold(calls, new BackupRetention()),
+                () -> List.of("replica-2"));
     }
 
     private ExtentId written() {
@@ -139,8 +151,7 @@ final class ReclaimTest {
         ExtentId waiting = removed(ONE);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             try {
-                Reclaimer patient = new Reclaimer(
-                        cluster.calls(), new Chunks(cluster, threads, Duration.ofMillis(200)), cluster.groups, time);
+                Reclaimer patient = reclaimer(new Chunks(cluster, threads, Duration.ofMillis(200)));
                 time.advance(Duration.ofMinutes(16));
                 patient.run();
                 assertThat(cluster.chunks.get(FIRST)).isEmpty();
@@ -202,13 +213,47 @@ final class ReclaimTest {
     }
 
     @Test
-    void aFailedDiskDoesNotKeepAnExtent() throws Exception {
+    void aFailedDiskKeepsNoOtherAndCatchesUpWithDeletionsAsSoonAsItReturns() throws Exception {
         cluster.broken.put(SECOND, ChunkError.DISK_FAILED);
+        cluster.report(SECOND, Disk.State.FAILED, 1000);
         removed(ONE);
         time.advance(Duration.ofMinutes(16));
         reclaimer.run();
+        assertThat(cluster.chunks.get(FIRST)).isEmpty();
+
+        cluster.broken.clear();
+        cluster.report(SECOND, Disk.State.HEALTHY, 1000);
+        reclaimer.run();
+
+        assertThat(cluster.chunks.get(SECOND)).isEmpty();
+        assertThat(cluster.released(ONE)).isEmpty();
+    }
+
+    @Test
+    void aFailedDiskDoesNotKeepAnExtentOfAVolumeThatIsNoLongerNeeded() throws Exception {
+        metadata.given()
+                .volume(new Volume(
+                        VOLUME.id(), 3, "replica-2/rack", VOLUME.scheme(), VOLUME.state(), VOLUME.members()));
+        cluster.broken.put(SECOND, ChunkError.DISK_FAILED);
+        cluster.report(SECOND, Disk.State.FAILED, 1000);
+        removed(ONE);
+        time.advance(Duration.ofMinutes(16));
+
+        reclaimer.run();
+
         assertThat(cluster.released(ONE)).isEmpty();
         assertThat(cluster.chunks.get(FIRST)).isEmpty();
+    }
+
+    @Test
+    void anExtentOfADeletedVolumeIsForgotten() throws Exception {
+        removed(ONE);
+        metadata.given().noVolumes();
+        time.advance(Duration.ofMinutes(16));
+
+        reclaimer.run();
+
+        assertThat(cluster.released(ONE)).isEmpty();
     }
 
     @Test

@@ -32,6 +32,7 @@ import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.object.ClientToken;
 import io.coffer.common.metadata.object.ComposeSource;
 import io.coffer.common.metadata.object.DeleteTarget;
@@ -42,6 +43,7 @@ import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.UploadCommand;
@@ -392,6 +394,16 @@ class RaftLogEntryFormatTest {
     }
 
     @Test
+    void theDeletionOfVolumesHasItsBytes() {
+        Map.of(
+                        new VolumeCommand.DeleteVolume(new VolumeId(5), 2), "b20e0408051002",
+                        new ReclaimCommand.FenceVolumes(List.of(new VolumeId(5), new VolumeId(6))), "ba0e040a020506")
+                .forEach((command, golden) -> assertThat(
+                                HEX.formatHex(MetadataCodec.encode(command).toByteArray()))
+                        .isEqualTo(golden));
+    }
+
+    @Test
     void commandsKeepTheirNumbers() {
         assertThat(CommandMessages.Command.getDescriptor().getFields().stream()
                         .map(field -> field.getNumber() + " " + field.getName())
@@ -404,9 +416,10 @@ class RaftLogEntryFormatTest {
                                 + ", 20 remove_node, 21 remove_disk, 22 mark_behind, 23 member_caught_up, 24 set_group, 25 create_tok"
                                 + "en, 26 redeem_token, 27 delete_token, 28 set_document, 29 set_bucket_setting, 30 set_bucket_document, 31 note_settings_applied, 32 set_group_behind, 40 begin_purge, 41 note_purge, 60 raise_cluster_version, 170 create_policy, 171 delete_policy, 172 set_default_policy, "
                                 + "180 put_entity, 181 delete_entity, 182 replace_access_key, 183 note_key_uses, 184 put_tenant, 185 delete_tenant, 186 set_account_tenant, "
+                                + "230 delete_volume, "
                                 + "101 open_partition, 102 close_partition, 10"
                                 + "3 reopen_partition, 104 put_object, 105 delete_object, 106 delete_objects, 107 create_upload, 108 "
-                                + "put_part, 109 complete_upload, 110 abort_upload, 111 forget_extents, 112 release_parts, 113 apply_settings, 114 change_version, 120 append_object, 121 compose_object, 122 rename_object, 123 purge_partition, 124 renew_seals, 140 raise_group_version, 150 replace_stand_in");
+                                + "put_part, 109 complete_upload, 110 abort_upload, 111 forget_extents, 112 release_parts, 113 apply_settings, 114 change_version, 120 append_object, 121 compose_object, 122 rename_object, 123 purge_partition, 124 renew_seals, 140 raise_group_version, 150 replace_stand_in, 231 fence_volumes");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.Refusal;
@@ -320,6 +321,7 @@ class LockedVersionsSeededTest {
                 ReclaimCommand.ForgetExtents.class,
                 () -> new ReclaimCommand.ForgetExtents(
                         locked.stream().map(kept -> kept.extent().extent()).toList()));
+        all.put(ReclaimCommand.FenceVolumes.class, () -> new ReclaimCommand.FenceVolumes(List.of(new VolumeId(99))));
         all.put(ReclaimCommand.ReleaseParts.class, () -> new ReclaimCommand.ReleaseParts(Limits.MAX_RELEASED));
         all.put(
                 RaiseGroupVersion.class,

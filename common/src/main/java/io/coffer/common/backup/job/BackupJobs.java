@@ -1,20 +1,27 @@
 package io.coffer.common.backup.job;
 
 import io.coffer.common.backup.BackupException;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.cluster.BackupMarks;
 import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.seal.Sealer;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +31,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and changes what the system group keeps about backups. Any admin interface leaves an order there, and a metaserver takes it and reports back, so
@@ -113,6 +121,43 @@ public final class BackupJobs {
         changeNotes(before -> new BackupNotes(before.history(), millis));
     }
 
+    /**
+     * Makes the store keep the extents that a backup will name. Call it before the groups are copied.
+     *
+     * @return the marks for {@link #finishKeeping}; empty until the cluster's version allows them
+     */
+    public Map<GroupId, Long> beginKeeping() throws BackupException {
+        if (ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() < KnownVersions.DISK_FAULTS) {
+            return Map.of();
+        }
+        Map<GroupId, Long> marks = new HashMap<>();
+        for (GroupId group :
+                ask(GroupId.SYSTEM, new ClusterQuery.GetClusterMap()).map().bucketGroups()) {
+            marks.put(group, ask(group, ReclaimQuery.MeasureQueue.CLOCK).nowMillis());
+        }
+        changeMarks(before -> before.begin(marks));
+        return marks;
+    }
+
+    /** Releases the extents that were kept for earlier backups. Call it when the backup with these marks is complete. */
+    public void finishKeeping(Map<GroupId, Long> marks) throws BackupException {
+        if (!marks.isEmpty()) {
+            changeMarks(before -> before.finish(marks));
+        }
+    }
+
+    private void changeMarks(UnaryOperator<BackupMarks> rule) throws BackupException {
+        for (int i = 0; i < TRIES; i++) {
+            Optional<DocumentReply> stored = get(BackupMarks.NAME);
+            BackupMarks before =
+                    stored.map(document -> BackupMarks.decode(document.value())).orElse(BackupMarks.NONE);
+            if (replace(BackupMarks.NAME, stored, rule.apply(before).encode())) {
+                return;
+            }
+        }
+        throw contended();
+    }
+
     private BackupNotes changeNotes(UnaryOperator<BackupNotes> rule) throws BackupException {
         for (int i = 0; i < TRIES; i++) {
             Optional<DocumentReply> stored = get(BackupNotes.NAME);
@@ -137,6 +182,10 @@ public final class BackupJobs {
         return new BackupException("others keep changing the jobs of backups: try again");
     }
 
+    private <R extends Reply> R ask(GroupId group, Query<R> query) throws BackupException {
+        return await(metadata.query(group, query), null).orElseThrow();
+    }
+
     private Optional<DocumentReply> get(String name) throws BackupException {
         return await(metadata.query(GroupId.SYSTEM, new ClusterQuery.GetDocument(name)), Refusal.NO_SUCH_DOCUMENT);
     }
@@ -152,7 +201,8 @@ public final class BackupJobs {
     }
 
     /** Returns nothing for the refusal that the caller expects. */
-    private static <R> Optional<R> await(CompletableFuture<R> answer, Refusal expected) throws BackupException {
+    private static <R> Optional<R> await(CompletableFuture<R> answer, @Nullable Refusal expected)
+            throws BackupException {
         try {
             return Optional.of(answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
         } catch (ExecutionException e) {

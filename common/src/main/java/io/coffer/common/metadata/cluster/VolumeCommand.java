@@ -6,6 +6,7 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupCommand;
 import io.coffer.proto.metadata.CommandMessages;
+import io.coffer.proto.metadata.ReclaimMessages;
 import java.util.List;
 
 /** Commands that change volumes and their members. */
@@ -34,6 +35,21 @@ public sealed interface VolumeCommand<R extends Reply> extends SystemGroupComman
 
         public static UpdateVolume fromMessage(CommandMessages.UpdateVolume m) {
             return new UpdateVolume(Volume.fromMessage(m.getVolume()), m.getExpectedEpoch());
+        }
+    }
+
+    /**
+     * Takes a read-only volume off the map if it still has {@code expectedEpoch}; STALE_EPOCH otherwise. The sender has fenced the volume in
+     * every bucket group, and then found none of their extents in it.
+     */
+    record DeleteVolume(VolumeId volume, long expectedEpoch) implements VolumeCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getDeleteVolumeBuilder().setVolume(volume.value()).setExpectedEpoch(expectedEpoch);
+        }
+
+        public static DeleteVolume fromMessage(ReclaimMessages.DeleteVolume m) {
+            return new DeleteVolume(new VolumeId(m.getVolume()), m.getExpectedEpoch());
         }
     }
 

@@ -3,9 +3,11 @@ package io.coffer.common.metadata.reclaim;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.BucketGroupCommand;
 import io.coffer.common.metadata.Reply;
 import io.coffer.proto.metadata.CommandMessages;
+import io.coffer.proto.metadata.ReclaimMessages;
 import java.util.List;
 
 /** Commands that change the reclaim queue, through which the bytes of removed versions and parts are given back. */
@@ -31,6 +33,18 @@ public sealed interface ReclaimCommand<R extends Reply> extends BucketGroupComma
 
         public static ReleaseParts fromMessage(CommandMessages.ReleaseParts m) {
             return new ReleaseParts(m.getMaxParts());
+        }
+    }
+
+    /** Makes the group refuse new extents in these volumes with NO_SUCH_VOLUME, permanently. It precedes their deletion. */
+    record FenceVolumes(List<VolumeId> volumes) implements ReclaimCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getFenceVolumesBuilder().addAllVolumes(Messages.map(volumes, VolumeId::value));
+        }
+
+        public static FenceVolumes fromMessage(ReclaimMessages.FenceVolumes m) {
+            return new FenceVolumes(Messages.map(m.getVolumesList(), VolumeId::new));
         }
     }
 }

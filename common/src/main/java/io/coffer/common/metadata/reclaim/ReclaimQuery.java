@@ -3,10 +3,13 @@ package io.coffer.common.metadata.reclaim;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.BucketGroupQuery;
 import io.coffer.common.metadata.Reply;
 import io.coffer.proto.metadata.QueryMessages;
+import io.coffer.proto.metadata.ReclaimMessages;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Queries about the reclaim queue, through which the bytes of removed versions and parts are given back. */
 public sealed interface ReclaimQuery<R extends Reply> extends BucketGroupQuery<R> {
@@ -22,7 +25,7 @@ public sealed interface ReclaimQuery<R extends Reply> extends BucketGroupQuery<R
         }
     }
 
-    /** Extents on the reclaim queue that are due, oldest first. */
+    /** Extents on the reclaim queue that are due at a time of the queue's clock, oldest first. */
     record DueExtents(long nowMillis, int limit) implements ReclaimQuery<ReclaimReply> {
         @Override
         public void writeTo(QueryMessages.Query.Builder envelope) {
@@ -31,6 +34,39 @@ public sealed interface ReclaimQuery<R extends Reply> extends BucketGroupQuery<R
 
         public static DueExtents fromMessage(QueryMessages.DueExtents m) {
             return new DueExtents(m.getNowMillis(), m.getLimit());
+        }
+    }
+
+    /** Reads the queue's clock, and adds up the extents that came due between {@code fromMillis} and that time. A long stretch is answered in parts. */
+    record MeasureQueue(long fromMillis) implements ReclaimQuery<QueueReply> {
+        /** Reads only the clock. */
+        public static final MeasureQueue CLOCK = new MeasureQueue(Long.MAX_VALUE);
+
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getMeasureQueueBuilder().setFromMillis(fromMillis);
+        }
+
+        public static MeasureQueue fromMessage(ReclaimMessages.MeasureQueue m) {
+            return new MeasureQueue(m.getFromMillis());
+        }
+    }
+
+    /** Finds the volumes among these that hold an extent of the group, referenced or queued. One query reads one page of the extents. */
+    record FindUsedVolumes(List<VolumeId> volumes, @Nullable ExtentId after) implements ReclaimQuery<UsedVolumesReply> {
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            ReclaimMessages.FindUsedVolumes.Builder m =
+                    envelope.getFindUsedVolumesBuilder().addAllVolumes(Messages.map(volumes, VolumeId::value));
+            if (after != null) {
+                m.setAfter(IdCodec.encode(after));
+            }
+        }
+
+        public static FindUsedVolumes fromMessage(ReclaimMessages.FindUsedVolumes m) {
+            return new FindUsedVolumes(
+                    Messages.map(m.getVolumesList(), VolumeId::new),
+                    m.hasAfter() ? IdCodec.extent(m.getAfter()) : null);
         }
     }
 }

@@ -59,10 +59,12 @@ import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.RunsReply;
 import io.coffer.common.metadata.object.VersionsPage;
 import io.coffer.common.metadata.reclaim.ExtentsReply;
+import io.coffer.common.metadata.reclaim.QueueReply;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.reclaim.ReclaimReply;
 import io.coffer.common.metadata.reclaim.ReleasedReply;
+import io.coffer.common.metadata.reclaim.UsedVolumesReply;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.standin.StandInsReply;
@@ -132,6 +134,7 @@ public final class MetadataCodec {
             case SET_DEFAULT_POLICY -> ProtectionCommand.SetDefaultPolicy.fromMessage(m.getSetDefaultPolicy());
             case CREATE_VOLUME -> VolumeCommand.CreateVolume.fromMessage(m.getCreateVolume());
             case UPDATE_VOLUME -> VolumeCommand.UpdateVolume.fromMessage(m.getUpdateVolume());
+            case DELETE_VOLUME -> VolumeCommand.DeleteVolume.fromMessage(m.getDeleteVolume());
             case MARK_BEHIND -> VolumeCommand.MarkBehind.fromMessage(m.getMarkBehind());
             case MEMBER_CAUGHT_UP -> VolumeCommand.MemberCaughtUp.fromMessage(m.getMemberCaughtUp());
             case RAISE_GROUP_VERSION -> RaiseGroupVersion.fromMessage(m.getRaiseGroupVersion());
@@ -150,6 +153,7 @@ public final class MetadataCodec {
             case REPLACE_STAND_IN -> ReplaceStandIn.fromMessage(m.getReplaceStandIn());
             case RENEW_SEALS -> RenewSeals.fromMessage(m.getRenewSeals());
             case FORGET_EXTENTS -> ReclaimCommand.ForgetExtents.fromMessage(m.getForgetExtents());
+            case FENCE_VOLUMES -> ReclaimCommand.FenceVolumes.fromMessage(m.getFenceVolumes());
             case RELEASE_PARTS -> ReclaimCommand.ReleaseParts.fromMessage(m.getReleaseParts());
             case PUT_ENTITY -> IdentityCommand.PutEntity.fromMessage(m.getPutEntity());
             case DELETE_ENTITY -> IdentityCommand.DeleteEntity.fromMessage(m.getDeleteEntity());
@@ -197,6 +201,8 @@ public final class MetadataCodec {
             case LIST_STAND_INS -> ListStandIns.fromMessage(m.getListStandIns());
             case FIND_SEALS -> FindSeals.fromMessage(m.getFindSeals());
             case FIND_UNREFERENCED -> ReclaimQuery.FindUnreferenced.fromMessage(m.getFindUnreferenced());
+            case MEASURE_QUEUE -> ReclaimQuery.MeasureQueue.fromMessage(m.getMeasureQueue());
+            case FIND_USED_VOLUMES -> ReclaimQuery.FindUsedVolumes.fromMessage(m.getFindUsedVolumes());
             case DUE_EXTENTS -> ReclaimQuery.DueExtents.fromMessage(m.getDueExtents());
             case GET_ENTITIES -> IdentityQuery.GetEntities.fromMessage(m.getGetEntities());
             case FIND_ENTITY -> IdentityQuery.FindEntity.fromMessage(m.getFindEntity());
@@ -260,6 +266,8 @@ public final class MetadataCodec {
             case SEALS_PAGE -> SealsPage.fromMessage(m.getSealsPage());
             case RELEASED -> ReleasedReply.fromMessage(m.getReleased());
             case EXTENTS -> ExtentsReply.fromMessage(m.getExtents());
+            case QUEUE -> QueueReply.fromMessage(m.getQueue());
+            case USED_VOLUMES -> UsedVolumesReply.fromMessage(m.getUsedVolumes());
             case RECLAIM -> ReclaimReply.fromMessage(m.getReclaim());
             case ENTITIES -> EntitiesReply.fromMessage(m.getEntities());
             case COUNT -> CountReply.fromMessage(m.getCount());

@@ -38,6 +38,7 @@ public final class VolumeRules {
         return switch (command) {
             case VolumeCommand.CreateVolume c -> create(tx, c);
             case VolumeCommand.UpdateVolume c -> update(tx, c);
+            case VolumeCommand.DeleteVolume c -> delete(tx, c);
             case VolumeCommand.MarkBehind c -> markBehind(tx, c);
             case VolumeCommand.MemberCaughtUp c -> caughtUp(tx, stamp, c);
         };
@@ -84,6 +85,24 @@ public final class VolumeRules {
             }
         }
         return put(tx, with(wanted, wanted.id(), existing.epoch() + 1, members));
+    }
+
+    static Reply delete(Transaction tx, VolumeCommand.DeleteVolume c) throws RefusedException {
+        Volume volume = find(tx, c.volume());
+        if (volume == null) {
+            throw new RefusedException(Refusal.NO_SUCH_VOLUME);
+        }
+        if (volume.epoch() != c.expectedEpoch()) {
+            throw new RefusedException(Refusal.STALE_EPOCH, Long.toString(volume.epoch()));
+        }
+        if (volume.state() == Volume.State.OPEN) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "an open volume can't be deleted");
+        }
+        for (int index = 0; index < volume.members().size(); index++) {
+            tx.delete(ClusterRows.MEMBER_MARKS, ClusterRows.memberMarks(volume.id(), index));
+        }
+        MapRows.delete(tx, ClusterRows.VOLUMES, ClusterRows.volume(volume.id()));
+        return Reply.DONE;
     }
 
     private static boolean hasMoreCopies(Volume existing, Volume wanted) {

@@ -2,6 +2,7 @@ package io.coffer.metaserver.state.content;
 
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.UploadId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.ScalarRows;
@@ -30,6 +31,10 @@ public final class ContentRows {
     public static final Table<StoredFence> SEAL_FENCES =
             Table.ofMessages(Family.META, RowMessages.SealFenceRow.parser(), StoredFence::toRow, StoredFence::fromRow);
 
+    /** By volume; see {@link VolumeFences}. */
+    public static final Table<Boolean> VOLUME_FENCES = new Table<>(Family.META, ScalarRows.PRESENT);
+
+    private static final byte[] VOLUME_FENCE = Keys.utf8("volume_fence");
     private static final byte[] SEAL_FENCE = Keys.utf8("seal_fence");
 
     private ContentRows() {}
@@ -82,6 +87,14 @@ public final class ContentRows {
                 .put(SEAL_FENCE)
                 .putLong(key.getMostSignificantBits())
                 .putLong(key.getLeastSignificantBits())
+                .array();
+    }
+
+    /** A row of {@link Family#META}. */
+    public static byte[] volumeFence(VolumeId volume) {
+        return ByteBuffer.allocate(VOLUME_FENCE.length + Long.BYTES)
+                .put(VOLUME_FENCE)
+                .putLong(volume.value())
                 .array();
     }
 }

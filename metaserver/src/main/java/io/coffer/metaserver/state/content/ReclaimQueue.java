@@ -3,6 +3,7 @@ package io.coffer.metaserver.state.content;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.reclaim.QueueReply;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Tables;
@@ -15,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Adds to the reclaim queue, and reads it from its heads. Rows leave it in the order in which they come due, and RocksDB steps over every row that
  * is gone until it compacts them away: a search from the very beginning would take longer with each.
  *
- * <p>Invariants: nothing is due before its part's head. A row is due at the moment of its command or later, the group's clock never
+ * <p>Rules pass times of the group, which are converted to the {@link QueueClock} here. Queries pass times of that clock.
+ *
+ * <p>Invariants: nothing is due before its part's head. A row is due at the moment of its command or later, the queue's clock never
  * goes back, and a head never passes the moment of the command that moves it; so a head only rises.
  */
 public final class ReclaimQueue {
@@ -23,22 +26,23 @@ public final class ReclaimQueue {
 
     /** Queues something whose bytes are to be given back. */
     public static void add(Transaction tx, ReleaseTask task, long dueMillis) {
-        tx.put(ReclaimRows.DUE_RELEASES, ReclaimRows.dueRelease(dueMillis, task), true);
+        tx.put(ReclaimRows.DUE_RELEASES, ReclaimRows.dueRelease(QueueClock.at(tx, dueMillis), task), true);
     }
 
     /** Takes all references from an extent, and queues it to have its chunks deleted. */
     public static void add(Transaction tx, GroupId owner, ExtentId id, StoredExtent extent, long dueMillis) {
-        tx.put(ContentRows.EXTENTS, ContentRows.extent(id), extent.withReferences(0, dueMillis));
+        long due = QueueClock.at(tx, dueMillis);
+        tx.put(ContentRows.EXTENTS, ContentRows.extent(id), extent.withReferences(0, due));
         tx.put(
                 ReclaimRows.DUE_EXTENTS,
-                ReclaimRows.dueExtent(dueMillis, id),
+                ReclaimRows.dueExtent(due, id),
                 new ExtentSlice(id, extent.volume(), owner, extent.length(), 0, extent.length()));
     }
 
     /** The rows of {@link ReclaimRows#DUE_RELEASES} that are due, oldest first. */
     public static List<byte[]> releases(Reader reader, long nowMillis, int limit) {
         List<byte[]> due = new ArrayList<>();
-        try (Rows<Boolean> rows = releases(reader, nowMillis)) {
+        try (Rows<Boolean> rows = releases(reader, QueueClock.at(reader, nowMillis))) {
             for (; rows.valid() && due.size() < limit; rows.next()) {
                 due.add(rows.key());
             }
@@ -46,7 +50,7 @@ public final class ReclaimQueue {
         return due;
     }
 
-    /** The extents that are due, oldest first. */
+    /** The extents that are due at a time of the queue's clock, oldest first. */
     public static List<ExtentSlice> extents(Reader reader, long nowMillis, int limit) {
         List<ExtentSlice> due = new ArrayList<>();
         try (Rows<ExtentSlice> rows = extents(reader, nowMillis)) {
@@ -57,23 +61,48 @@ public final class ReclaimQueue {
         return due;
     }
 
+    /** Adds up the extents that came due since {@code fromMillis}. After {@code limit} rows it stops at the end of a millisecond. */
+    public static QueueReply measure(Reader reader, long fromMillis, int limit) {
+        long now = QueueClock.now(reader);
+        long from = Math.max(fromMillis, head(reader, ReclaimRows.EXTENTS_HEAD));
+        if (from >= now) {
+            return new QueueReply(now, now, 0);
+        }
+        long bytes = 0;
+        long last = from;
+        try (Rows<ExtentSlice> rows = reader.scan(
+                ReclaimRows.DUE_EXTENTS, ReclaimRows.extentsDueFrom(from), ReclaimRows.extentsDueFrom(now))) {
+            for (int count = 0; rows.valid(); rows.next(), count++) {
+                long due = ReclaimRows.dueMillis(rows.key());
+                if (count >= limit && due > last) {
+                    return new QueueReply(now, due, bytes);
+                }
+                bytes += rows.value().extentLength();
+                last = due;
+            }
+        }
+        return new QueueReply(now, now, bytes);
+    }
+
     /** Moves the head to the first release, whose row is returned if it is due. */
     public static byte @Nullable [] moveReleases(Transaction tx, long nowMillis) {
+        long now = QueueClock.at(tx, nowMillis);
         byte[] first;
-        try (Rows<Boolean> rows = releases(tx, nowMillis)) {
+        try (Rows<Boolean> rows = releases(tx, now)) {
             first = rows.valid() ? rows.key() : null;
         }
-        move(tx, ReclaimRows.RELEASES_HEAD, first, nowMillis);
+        move(tx, ReclaimRows.RELEASES_HEAD, first, now);
         return first;
     }
 
     /** Moves the head to the first extent. */
     public static void moveExtents(Transaction tx, long nowMillis) {
+        long now = QueueClock.at(tx, nowMillis);
         byte[] first;
-        try (Rows<ExtentSlice> rows = extents(tx, nowMillis)) {
+        try (Rows<ExtentSlice> rows = extents(tx, now)) {
             first = rows.valid() ? rows.key() : null;
         }
-        move(tx, ReclaimRows.EXTENTS_HEAD, first, nowMillis);
+        move(tx, ReclaimRows.EXTENTS_HEAD, first, now);
     }
 
     private static void move(Transaction tx, byte[] headRow, byte @Nullable [] first, long nowMillis) {

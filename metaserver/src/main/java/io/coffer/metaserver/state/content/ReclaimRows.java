@@ -27,6 +27,15 @@ public final class ReclaimRows {
     /** The same for extents. */
     public static final byte[] EXTENTS_HEAD = Keys.utf8("extents_head");
 
+    /** The microseconds by which the {@link QueueClock} is ahead of the group's time. */
+    public static final byte[] QUEUE_LEAD = Keys.utf8("queue_lead");
+
+    /** The group's time before the last batch at which it stood still. */
+    public static final byte[] STALLED_CLOCK = Keys.utf8("stalled_clock");
+
+    /** The time of day of that batch. */
+    public static final byte[] STALLED_STAMP = Keys.utf8("stalled_stamp");
+
     private static final byte EXTENTS = 1;
     private static final byte RELEASES = 2;
     private static final byte RETIRED_CONTENT = 1;

@@ -25,6 +25,7 @@ import io.coffer.metaserver.state.content.StandInQueue;
 import io.coffer.metaserver.state.content.StoredAssembly;
 import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.state.content.StoredRun;
+import io.coffer.metaserver.state.content.VolumeFences;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
@@ -101,6 +102,7 @@ public final class ContentRules {
         List<StoredRun> runs = new ArrayList<>(slices.size());
         for (ExtentSlice slice : slices) {
             requireYoung(scope.stamp(), slice.extent());
+            VolumeFences.admit(scope.tx(), slice.volume());
             if (!slice.owner().equals(self)) {
                 throw new RefusedException(Refusal.INVALID_ARGUMENT, "a new extent belongs to another group");
             }

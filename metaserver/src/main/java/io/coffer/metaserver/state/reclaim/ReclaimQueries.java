@@ -1,6 +1,7 @@
 package io.coffer.metaserver.state.reclaim;
 
 import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -9,12 +10,18 @@ import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.reclaim.ReclaimQuery.DueExtents;
 import io.coffer.common.metadata.reclaim.ReclaimQuery.FindUnreferenced;
 import io.coffer.common.metadata.reclaim.ReclaimReply;
+import io.coffer.common.metadata.reclaim.UsedVolumesReply;
 import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.ReclaimQueue;
+import io.coffer.metaserver.state.content.StoredExtent;
+import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
+import io.coffer.metaserver.store.Rows;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** What background jobs ask. */
 public final class ReclaimQueries {
@@ -24,6 +31,8 @@ public final class ReclaimQueries {
         return switch (query) {
             case ReclaimQuery.FindUnreferenced q -> unreferenced(reader, q);
             case ReclaimQuery.DueExtents q -> due(reader, q);
+            case ReclaimQuery.MeasureQueue q -> ReclaimQueue.measure(reader, q.fromMillis(), Limits.SCANNED_EXTENTS);
+            case ReclaimQuery.FindUsedVolumes q -> usedVolumes(reader, q, Limits.SCANNED_EXTENTS);
         };
     }
 
@@ -41,6 +50,25 @@ public final class ReclaimQueries {
     static Reply due(Reader reader, DueExtents q) throws RefusedException {
         checkCount(q.limit());
         return new ReclaimReply(ReclaimQueue.extents(reader, q.nowMillis(), q.limit()));
+    }
+
+    /** @param limit of the extents that are read */
+    static UsedVolumesReply usedVolumes(Reader reader, ReclaimQuery.FindUsedVolumes q, int limit) {
+        Set<VolumeId> sought = new HashSet<>(q.volumes());
+        List<VolumeId> used = new ArrayList<>();
+        byte[] from = q.after() == null ? new byte[0] : Keys.after(ContentRows.extent(q.after()));
+        try (Rows<StoredExtent> rows = reader.scan(ContentRows.EXTENTS, from, null)) {
+            for (int count = 1; rows.valid() && !sought.isEmpty(); rows.next(), count++) {
+                VolumeId volume = rows.value().volume();
+                if (sought.remove(volume)) {
+                    used.add(volume);
+                }
+                if (count == limit) {
+                    return new UsedVolumesReply(used, ContentRows.extentId(rows.key()));
+                }
+            }
+        }
+        return new UsedVolumesReply(used, null);
     }
 
     private static void checkCount(int count) throws RefusedException {

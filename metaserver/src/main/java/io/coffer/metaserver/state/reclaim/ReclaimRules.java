@@ -25,6 +25,7 @@ import io.coffer.metaserver.state.content.Retired;
 import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.state.content.StoredPart;
 import io.coffer.metaserver.state.content.StoredPiece;
+import io.coffer.metaserver.state.content.VolumeFences;
 import io.coffer.metaserver.state.object.ChainRules;
 import io.coffer.metaserver.state.object.ContentRules;
 import io.coffer.metaserver.state.object.ObjectRows;
@@ -49,6 +50,10 @@ public final class ReclaimRules {
         return switch (command) {
             case ReclaimCommand.ForgetExtents c -> forget(tx, stamp, c);
             case ReclaimCommand.ReleaseParts c -> release(tx, stamp, c);
+            case ReclaimCommand.FenceVolumes c -> {
+                c.volumes().forEach(volume -> VolumeFences.add(tx, volume));
+                yield Reply.DONE;
+            }
         };
     }
 

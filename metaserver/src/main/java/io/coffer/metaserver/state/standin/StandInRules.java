@@ -15,6 +15,7 @@ import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.StandInQueue;
 import io.coffer.metaserver.state.content.StandInRows;
 import io.coffer.metaserver.state.content.StoredExtent;
+import io.coffer.metaserver.state.content.VolumeFences;
 import io.coffer.metaserver.state.object.ContentRules;
 import io.coffer.metaserver.store.Transaction;
 
@@ -44,6 +45,7 @@ public final class StandInRules {
             throw new RefusedException(Refusal.SOURCE_CHANGED, "stand-in " + c.standIn() + " no longer waits");
         }
         ContentRules.requireYoung(stamp, c.coded());
+        VolumeFences.admit(tx, c.volume());
         replace(tx, standIn, c.coded(), c.volume(), stamp.nowMillis());
         return Reply.DONE;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.UploadId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.UsageReply;
@@ -13,12 +14,17 @@ import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.reclaim.QueueReply;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.reclaim.ReclaimQuery.DueExtents;
 import io.coffer.common.metadata.reclaim.ReclaimQuery.FindUnreferenced;
+import io.coffer.common.metadata.reclaim.UsedVolumesReply;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.content.ReclaimQueue;
+import io.coffer.metaserver.store.Snapshot;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -140,5 +146,43 @@ class ReclaimQueriesTest {
                 null,
                 new Payload.Inline(ByteBuffer.allocate(10))));
         assertThat(group.usage()).isEqualTo(new UsageReply(1, 3, 1, 1, 19));
+    }
+
+    @Test
+    void usedVolumesAreFoundPageByPage() throws RefusedException {
+        ExtentSlice first = put("a");
+        group.pass(1);
+        ExtentId last = group.extent(1).extent();
+        VolumeId other = new VolumeId(77);
+        group.tell(
+                group.putExtents("b", Versioning.UNVERSIONED, new ExtentSlice(last, other, TestGroup.GROUP, 1, 0, 1)));
+        List<VolumeId> sought = List.of(other, new VolumeId(78));
+
+        try (Snapshot rows = group.snapshot()) {
+            assertThat(ReclaimQueries.usedVolumes(rows, new ReclaimQuery.FindUsedVolumes(sought, null), 1))
+                    .isEqualTo(new UsedVolumesReply(List.of(), first.extent()));
+            assertThat(ReclaimQueries.usedVolumes(rows, new ReclaimQuery.FindUsedVolumes(sought, first.extent()), 2))
+                    .isEqualTo(new UsedVolumesReply(List.of(other), null));
+        }
+    }
+
+    @Test
+    void aLongQueueIsMeasuredInPartsThatEndBetweenMilliseconds() throws RefusedException {
+        put("a");
+        put("b");
+        put("c");
+        group.tell(TestGroup.delete("a", null, Versioning.UNVERSIONED));
+        group.tell(TestGroup.delete("b", null, Versioning.UNVERSIONED));
+        group.releaseAll();
+        group.tell(TestGroup.delete("c", null, Versioning.UNVERSIONED));
+        group.releaseAll();
+        group.releaseAll();
+
+        try (Snapshot rows = group.snapshot()) {
+            QueueReply part = ReclaimQueue.measure(rows, 0, 1);
+            assertThat(part.bytes()).isEqualTo(200);
+            assertThat(ReclaimQueue.measure(rows, part.untilMillis(), 1))
+                    .isEqualTo(new QueueReply(group.nowMillis(), group.nowMillis(), 100));
+        }
     }
 }

@@ -1,4 +1,4 @@
-package io.coffer.gateway.verify;
+package io.coffer.gateway.extent;
 
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.erasure.ErasureCode;
@@ -9,18 +9,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Compares the cells that the chunks of one extent have at the same offset. Pure, but for a buffer of its own; used by one thread. */
-final class Agreement {
+public final class Agreement {
     private final ProtectionScheme scheme;
     private final long extentLength;
     private ByteBuffer computed = ByteBuffer.allocate(0);
 
-    Agreement(ProtectionScheme scheme, long extentLength) {
+    public Agreement(ProtectionScheme scheme, long extentLength) {
         this.scheme = scheme;
         this.extentLength = extentLength;
     }
 
     /** The length of each of the extent's chunks. */
-    long chunkLength() {
+    public long chunkLength() {
         return switch (scheme) {
             case ProtectionScheme.Replicated _ -> extentLength;
             case ProtectionScheme.ErasureCoded code -> new Striping(extentLength, code.data()).chunkLength();
@@ -32,7 +32,7 @@ final class Agreement {
      *
      * @param cells those that could be read, by the index of their chunk
      */
-    boolean holds(SortedMap<Integer, ByteBuffer> cells) {
+    public boolean holds(SortedMap<Integer, ByteBuffer> cells) {
         int quorum = scheme.readQuorum();
         if (cells.size() <= quorum) {
             return true;
@@ -56,7 +56,7 @@ final class Agreement {
     }
 
     /** Among cells that disagree, the one without which the others agree. It takes two cells more than a quorum to tell. */
-    OptionalInt outlier(SortedMap<Integer, ByteBuffer> cells) {
+    public OptionalInt outlier(SortedMap<Integer, ByteBuffer> cells) {
         if (cells.size() >= scheme.readQuorum() + 2) {
             for (int suspect : cells.keySet()) {
                 SortedMap<Integer, ByteBuffer> others = new TreeMap<>(cells);
@@ -70,7 +70,7 @@ final class Agreement {
     }
 
     /** Whether the padding of a coded extent is zeros, as far as it lies in these cells, which begin at {@code offset} of their chunks. */
-    boolean isPaddedWithZeros(SortedMap<Integer, ByteBuffer> cells, long offset) {
+    public boolean isPaddedWithZeros(SortedMap<Integer, ByteBuffer> cells, long offset) {
         if (scheme instanceof ProtectionScheme.ErasureCoded code) {
             Striping striping = new Striping(extentLength, code.data());
             for (int i = 0; i < striping.padding(); i++) {

@@ -1,0 +1,26 @@
+package io.coffer.common.metadata.reclaim;
+
+import io.coffer.common.metadata.Reply;
+import io.coffer.proto.metadata.ReclaimMessages;
+import io.coffer.proto.metadata.ReplyMessages;
+
+/**
+ * The clock of a reclaim queue, and the size of a stretch of its extents.
+ *
+ * @param nowMillis the queue's clock at the group's last command; whatever is queued later is due at this time or after it
+ * @param untilMillis the exclusive end of the stretch that was measured
+ * @param bytes of the extents that are due in the stretch
+ */
+public record QueueReply(long nowMillis, long untilMillis, long bytes) implements Reply {
+    @Override
+    public void writeTo(ReplyMessages.Reply.Builder envelope) {
+        envelope.getQueueBuilder()
+                .setNowMillis(nowMillis)
+                .setUntilMillis(untilMillis)
+                .setBytes(bytes);
+    }
+
+    public static QueueReply fromMessage(ReclaimMessages.QueueReply m) {
+        return new QueueReply(m.getNowMillis(), m.getUntilMillis(), m.getBytes());
+    }
+}

@@ -1,0 +1,106 @@
+package io.coffer.metaserver.background;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.BackupMarks;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.reclaim.QueueReply;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells the {@link Reclaimer} which extents a restore of the newest backup may need, and counts their bytes. Used by one thread, except for
+ * {@link #figures}.
+ */
+public final class BackupHold {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupHold.class);
+
+    private final Calls calls;
+    private final BackupRetention retention;
+    private final Map<GroupId, Tally> tallies = new ConcurrentHashMap<>();
+    private final AtomicLong givenUpBytes = new AtomicLong();
+
+    /** For each group, the mark of the last backup about which a warning was logged. */
+    private final Map<GroupId, Long> warned = new HashMap<>();
+
+    /**
+     * Bytes of objects, without copies and parity.
+     *
+     * @param keptBytes in the groups that this server leads
+     * @param givenUpBytes for lack of space, since the start
+     */
+    public record Figures(long keptBytes, long givenUpBytes) {}
+
+    /** The bytes of the extents that came due from a mark until a later time. */
+    private record Tally(long mark, long untilMillis, long bytes) {}
+
+    BackupHold(Calls calls, BackupRetention retention) {
+        this.calls = calls;
+        this.retention = retention;
+    }
+
+    /** The due time from which a group's extents are kept; empty if none are. Both times are those of the group's queue. */
+    OptionalLong mark(GroupId group, long nowMillis)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        if (retention.keepDeleted().isZero()) {
+            return OptionalLong.empty();
+        }
+        try {
+            DocumentReply marks = calls.ask(GroupId.SYSTEM, new ClusterQuery.GetDocument(BackupMarks.NAME));
+            return BackupMarks.decode(marks.value())
+                    .earliest(group, nowMillis - retention.keepDeleted().toMillis());
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.NO_SUCH_DOCUMENT) {
+                throw e;
+            }
+            return OptionalLong.empty();
+        }
+    }
+
+    boolean mustYield(ClusterMap map) {
+        return retention.isShortOfSpace(map);
+    }
+
+    /** Adds the extents that have come due since the last count. */
+    void count(GroupId group, long mark) throws MetadataUnavailableException, RefusedException, InterruptedException {
+        Tally known = tallies.get(group);
+        Tally before = known == null || known.mark() != mark ? new Tally(mark, mark, 0) : known;
+        QueueReply more = calls.ask(group, new ReclaimQuery.MeasureQueue(before.untilMillis()));
+        tallies.put(group, new Tally(mark, more.untilMillis(), before.bytes() + more.bytes()));
+    }
+
+    /** This server keeps nothing in the group. */
+    void clear(GroupId group) {
+        tallies.remove(group);
+    }
+
+    /** Notes that extents were deleted although a backup may name them. */
+    void gaveUp(GroupId group, long mark, List<ExtentSlice> extents) {
+        clear(group);
+        givenUpBytes.addAndGet(
+                extents.stream().mapToLong(ExtentSlice::extentLength).sum());
+        if (!Objects.equals(warned.put(group, mark), mark)) {
+            LOG.warn(
+                    "disks are nearly full, so group {} gives up deleted data that it kept for the newest backup. A restore of that backup"
+                            + " may lose objects that were deleted or overwritten since: make a new backup",
+                    group.value());
+        }
+    }
+
+    Figures figures() {
+        return new Figures(tallies.values().stream().mapToLong(Tally::bytes).sum(), givenUpBytes.get());
+    }
+}

@@ -1,0 +1,56 @@
+package io.coffer.metaserver.background;
+
+import io.coffer.common.chunk.ChunkAddress;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.ChunkStore;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Recognizes the orphans that a disk has because it missed their deletion. Lost metadata leave an extent on all members of its volume, whereas a missed
+ * deletion leaves it on a few. So it counts as one when at least half of the disks that would have the extent say that they don't, or when
+ * the whole volume was deleted. Used by one thread, for one search of one disk.
+ */
+final class MissedDeletions {
+    private final Chunks chunks;
+
+    /** Disks that gave no answer, and are not asked again. */
+    private final Set<DiskId> silent = new HashSet<>();
+
+    MissedDeletions(Chunks chunks) {
+        this.chunks = chunks;
+    }
+
+    boolean includes(ClusterMap map, ChunkAddress orphan) {
+        Volume volume = map.volumes().get(orphan.volume());
+        if (volume == null) {
+            return true;
+        }
+        int having = 1;
+        int lacking = 0;
+        for (int index = 0; index < volume.members().size(); index++) {
+            Member member = volume.members().get(index);
+            Optional<ChunkStore> store =
+                    Optional.ofNullable(map.disks().get(member.disk())).flatMap(chunks::of);
+            if (store.isEmpty() || member.disk().equals(orphan.disk()) || silent.contains(member.disk())) {
+                continue;
+            }
+            try {
+                if (store.get()
+                        .has(new ChunkAddress(member.disk(), volume.id(), volume.epoch(), orphan.extent(), index))) {
+                    having++;
+                } else if (member.isCurrent() || orphan.extent().birthMillis() < member.behindSinceMillis()) {
+                    lacking++;
+                }
+            } catch (ChunkException e) {
+                silent.add(member.disk());
+            }
+        }
+        return lacking >= having;
+    }
+}

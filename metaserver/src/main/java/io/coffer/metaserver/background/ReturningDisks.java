@@ -1,0 +1,49 @@
+package io.coffer.metaserver.background;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.placement.DiskChoice;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BiPredicate;
+
+/** Notices the disks that have come back between two looks at the cluster map. Used by one thread. */
+final class ReturningDisks {
+    private final BiPredicate<ClusterMap, Disk> isAway;
+    private Set<DiskId> away = Set.of();
+
+    private ReturningDisks(BiPredicate<ClusterMap, Disk> isAway) {
+        this.isAway = isAway;
+    }
+
+    /** Watches for disks that had failed or whose nodes were lost. */
+    static ReturningDisks afterLoss() {
+        return new ReturningDisks((map, disk) -> DiskChoice.isGone(map, new Member.Place(disk.node(), disk.id())));
+    }
+
+    /** Watches also for the disks of nodes that were down briefly. */
+    static ReturningDisks afterAnyAbsence() {
+        return new ReturningDisks((map, disk) -> {
+            Node node = map.nodes().get(disk.node());
+            return disk.state() == Disk.State.FAILED || node == null || node.state() != Node.State.UP;
+        });
+    }
+
+    /** The disks that were away at the last look and are present in this map. */
+    Set<DiskId> look(ClusterMap map) {
+        Set<DiskId> returned = new HashSet<>();
+        Set<DiskId> stillAway = new HashSet<>();
+        for (Disk disk : map.disks().values()) {
+            if (isAway.test(map, disk)) {
+                stillAway.add(disk.id());
+            } else if (away.contains(disk.id())) {
+                returned.add(disk.id());
+            }
+        }
+        away = stillAway;
+        return returned;
+    }
+}

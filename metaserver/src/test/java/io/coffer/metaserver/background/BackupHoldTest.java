@@ -1,0 +1,232 @@
+package io.coffer.metaserver.background;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.BackupMarks;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.reclaim.ReclaimCommand;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.time.ManualTime;
+import io.coffer.metaserver.machine.TestGroup;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.MemoryMetadata;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Objects are deleted through the real rules, and backups begin and end through their real jobs. */
+final class BackupHoldTest {
+    private static final NodeId NODE = new NodeId(new UUID(1, 1));
+    private static final DiskId FIRST = new DiskId(new UUID(2, 1));
+    private static final DiskId SECOND = new DiskId(new UUID(2, 2));
+    private static final GroupId ONE = new GroupId(1);
+
+    private static final Volume VOLUME = volume(1, FIRST);
+    private static final Duration GRACE = io.coffer.metaserver.state.Limits.RETIRE_GRACE;
+    private static final int LENGTH = 100;
+
+    private final ManualTime time = new ManualTime(1_800_000_000_000L);
+
+    @AutoClose
+    private final MemoryCluster cluster = new MemoryCluster(time, 1);
+
+    private final MemoryMetadata metadata = cluster.metadata;
+    private final Calls calls = cluster.calls();
+    private final BackupJobs backups = cluster.backups();
+    private final Random random = new Random(3);
+    private BackupHold hold = new BackupHold(calls, new BackupRetention());
+
+    private static Volume volume(long id, DiskId disk) {
+        return new Volume(
+                new VolumeId(id),
+                1,
+                "replica-1",
+                new ProtectionScheme.Replicated(1),
+                Volume.State.OPEN,
+                List.of(new Member(NODE, disk)));
+    }
+
+    @BeforeEach
+    void open() {
+        cluster.upgrade();
+        cluster.addDisk(NODE, FIRST);
+        cluster.addDisk(NODE, SECOND);
+        metadata.given().volume(VOLUME);
+        metadata.tell(ONE, TestGroup.openPartition("", ""));
+    }
+
+    /** Writes the only key, which replaces the extent before. */
+    private ExtentId put() {
+        ExtentId extent = ExtentId.create(metadata.birthMillis(time.millis()), random);
+        cluster.write(VOLUME, extent);
+        Payload content = new Payload.Extents(List.of(new ExtentSlice(extent, VOLUME.id(), ONE, LENGTH, 0, LENGTH)));
+        metadata.tell(ONE, TestGroup.put("k", LENGTH, content, WriteCondition.NONE, Versioning.UNVERSIONED));
+        return extent;
+    }
+
+    private void backUp() throws BackupException {
+        backups.finishKeeping(backups.beginKeeping());
+    }
+
+    private void release(Duration after) throws Exception {
+        time.advance(after.plusSeconds(1));
+        new PartReleaser(calls, cluster.groups).run();
+    }
+
+    private void reclaim() throws Exception {
+        Reclaimer reclaimer = new Reclaimer(calls, new Chunks(cluster), cluster.groups, time, hold, List::of);
+        while (reclaimer.run() == Step.Progress.MORE) {}
+    }
+
+    private void pass(Duration duration) throws Exception {
+        release(duration);
+        release(Duration.ZERO);
+        reclaim();
+    }
+
+    private Set<ExtentId> stored() {
+        return cluster.chunks.get(FIRST).keySet();
+    }
+
+    @Test
+    void replacedBytesStayUntilANewerBackupIsComplete() throws Exception {
+        ExtentId named = put();
+        backUp();
+        ExtentId current = put();
+        pass(Duration.ofDays(6));
+        assertThat(stored()).containsOnly(named, current);
+        assertThat(hold.figures()).isEqualTo(new BackupHold.Figures(LENGTH, 0));
+
+        Map<GroupId, Long> newer = backups.beginKeeping();
+        pass(GRACE);
+        assertThat(stored()).containsOnly(named, current);
+        assertThat(hold.figures()).isEqualTo(new BackupHold.Figures(LENGTH, 0));
+
+        backups.finishKeeping(newer);
+        pass(Duration.ZERO);
+        pass(Duration.ZERO);
+        assertThat(stored()).containsOnly(current);
+        assertThat(hold.figures()).isEqualTo(new BackupHold.Figures(0, 0));
+    }
+
+    @Test
+    void theFirstBackupKeepsItsBytesWhileItRuns() throws Exception {
+        ExtentId named = put();
+        backups.beginKeeping();
+        put();
+        pass(Duration.ofHours(1));
+        assertThat(stored()).contains(named);
+    }
+
+    @Test
+    void aBackupThatBeginsDuringAStepOfTheReclaimerKeepsItsBytes() throws Exception {
+        ExtentId named = put();
+        long later = time.millis() + Duration.ofHours(1).toMillis();
+        metadata.intercept(Interceptor.before(call -> {
+                    metadata.given()
+                            .document(
+                                    BackupMarks.NAME,
+                                    BackupMarks.NONE
+                                            .begin(Map.of(ONE, time.millis()))
+                                            .encode());
+                    put();
+                    time.advance(Duration.ofMinutes(20));
+                    metadata.tell(ONE, new ReclaimCommand.ReleaseParts(10));
+                })
+                .times(1)
+                .when(call -> call.message() instanceof ReclaimQuery.DueExtents));
+
+        new Reclaimer(calls, new Chunks(cluster), cluster.groups, new ManualTime(later), hold, List::of).run();
+
+        assertThat(cluster.released(ONE)).containsExactly(named);
+        assertThat(stored()).contains(named);
+    }
+
+    @Test
+    void nothingIsKeptForABackupThatIsTooOld() throws Exception {
+        put();
+        backUp();
+        put();
+        pass(Duration.ofDays(7));
+        assertThat(stored()).hasSize(1);
+
+        ExtentId current = put();
+        pass(GRACE);
+        assertThat(stored()).containsOnly(current);
+    }
+
+    @Test
+    void nothingIsKeptIfTheSettingIsZero() throws Exception {
+        hold = new BackupHold(calls, new BackupRetention(Duration.ZERO, 10));
+        put();
+        backUp();
+        ExtentId current = put();
+        pass(GRACE);
+        assertThat(stored()).containsOnly(current);
+    }
+
+    @Test
+    void keptBytesAreGivenUpOnlyWhenNoVolumeOfAKindHasRoom() throws Exception {
+        metadata.given().volume(volume(2, SECOND));
+        ExtentId named = put();
+        backUp();
+        ExtentId current = put();
+        cluster.report(FIRST, Disk.State.HEALTHY, 99);
+        cluster.report(SECOND, Disk.State.HEALTHY, 100);
+        pass(GRACE);
+        assertThat(stored()).containsOnly(named, current);
+
+        cluster.report(SECOND, Disk.State.READ_ONLY, 100);
+        pass(Duration.ZERO);
+        assertThat(stored()).containsOnly(current);
+        assertThat(hold.figures()).isEqualTo(new BackupHold.Figures(0, LENGTH));
+    }
+
+    @Test
+    void backupsKeepAndReleaseBytesWhileTheGroupsTimeStandsStill() throws Exception {
+        time.advance(Duration.ofDays(365));
+        put();
+        time.setWallMillis(time.millis() - Duration.ofDays(365).toMillis());
+        ExtentId named = put();
+        pass(GRACE);
+        assertThat(stored()).containsOnly(named);
+
+        backUp();
+        ExtentId current = put();
+        pass(Duration.ofDays(1));
+        assertThat(stored()).containsOnly(named, current);
+
+        backUp();
+        pass(Duration.ZERO);
+        assertThat(stored()).containsOnly(current);
+    }
+
+    @Test
+    void settingsOutsideTheirBoundsAreRefused() {
+        assertThatThrownBy(() -> new BackupRetention(Duration.ofDays(1), 0))
+                .hasMessage("min-free-percent must be 1 to 99");
+        assertThatThrownBy(() -> new BackupRetention(Duration.ofDays(1), 100))
+                .hasMessage("min-free-percent must be 1 to 99");
+    }
+}
