@@ -34,6 +34,7 @@ import io.coffer.dataserver.rpc.InProcessChunkStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,7 +128,7 @@ public final class DataServer implements AutoCloseable {
     /**
      * A configured disk that couldn't be opened.
      *
-     * @param missing whether there is nothing at its path: it may be mounted later
+     * @param missing whether it is looked for again: a disk may be mounted at its path later, or be given to this node
      */
     public record Unavailable(String path, String reason, boolean missing) {}
 
@@ -138,7 +139,7 @@ public final class DataServer implements AutoCloseable {
             return DiskDirectory.open(
                     surroundings.files().apply(config.path()),
                     config.path(),
-                    new DiskDirectory.Owner(cluster, node, config.expected().orElse(null)),
+                    new DiskDirectory.Owner(cluster, node, config.expected().orElse(null), config.map()),
                     surroundings.clock().millis(),
                     surroundings.random());
         }
@@ -156,6 +157,31 @@ public final class DataServer implements AutoCloseable {
             DataServerOptions options,
             Surroundings surroundings)
             throws DiskRefusedException {
+        return open(configs, cluster, node, options, surroundings, false);
+    }
+
+    /** The same, but a directory that isn't this node's to use is left out too, and so are two copies of one disk. */
+    public static DataServer openOwn(
+            List<DiskConfig> configs,
+            ClusterId cluster,
+            NodeId node,
+            DataServerOptions options,
+            Surroundings surroundings) {
+        try {
+            return open(configs, cluster, node, options, surroundings, true);
+        } catch (DiskRefusedException e) {
+            throw new IllegalStateException("a refused directory is left out", e);
+        }
+    }
+
+    private static DataServer open(
+            List<DiskConfig> configs,
+            ClusterId cluster,
+            NodeId node,
+            DataServerOptions options,
+            Surroundings surroundings,
+            boolean leavesOut)
+            throws DiskRefusedException {
         List<Unavailable> unavailable = new ArrayList<>();
         List<DiskDirectory> directories = new ArrayList<>();
         boolean refused = true;
@@ -169,9 +195,22 @@ public final class DataServer implements AutoCloseable {
                     unavailable.add(new Unavailable(config.path(), String.valueOf(e.getMessage()), true));
                 } catch (IOException e) {
                     unavailable.add(unavailable(config.path(), e));
+                } catch (DiskRefusedException e) {
+                    if (!leavesOut) {
+                        throw e;
+                    }
+                    unavailable.add(unavailable(config.path(), e));
                 }
             }
-            requireDifferent(directories);
+            for (Map.Entry<DiskDirectory, DiskRefusedException> copy :
+                    copies(directories).entrySet()) {
+                if (!leavesOut) {
+                    throw copy.getValue();
+                }
+                directories.remove(copy.getKey());
+                closeQuietly(copy.getKey());
+                unavailable.add(unavailable(copy.getKey().path(), copy.getValue()));
+            }
             refused = false;
         } finally {
             if (refused) {
@@ -200,18 +239,26 @@ public final class DataServer implements AutoCloseable {
         } else {
             LOG.error("disk {} can't be opened: {}", path, reason.getMessage(), reason);
         }
-        return new Unavailable(path, String.valueOf(reason.getMessage()), false);
+        boolean adoptable = reason instanceof DiskRefusedException refused && refused.isAdoptable();
+        return new Unavailable(path, String.valueOf(reason.getMessage()), adoptable);
     }
 
-    private static void requireDifferent(List<DiskDirectory> directories) throws DiskRefusedException {
-        Map<DiskId, String> paths = new HashMap<>();
+    /** The directories that have the identity of another one, each with its refusal. */
+    private static Map<DiskDirectory, DiskRefusedException> copies(List<DiskDirectory> directories) {
+        Map<DiskId, DiskDirectory> seen = new HashMap<>();
+        Map<DiskDirectory, DiskRefusedException> copies = new LinkedHashMap<>();
         for (DiskDirectory directory : directories) {
-            String other = paths.put(directory.identity().disk(), directory.path());
+            DiskDirectory other = seen.put(directory.identity().disk(), directory);
             if (other != null) {
-                throw new DiskRefusedException(
-                        directory.path(), "is the same disk as " + other + ": one of them is a copy");
+                copies.put(directory, sameDisk(directory, other));
+                copies.put(other, sameDisk(other, directory));
             }
         }
+        return copies;
+    }
+
+    private static DiskRefusedException sameDisk(DiskDirectory one, DiskDirectory other) {
+        return new DiskRefusedException(one.path(), "is the same disk as " + other.path() + ": one of them is a copy");
     }
 
     private static void closeQuietly(DiskDirectory directory) {
@@ -267,7 +314,7 @@ public final class DataServer implements AutoCloseable {
         return List.copyOf(unavailable);
     }
 
-    /** Where there was nothing at the start. */
+    /** The paths at which there was nothing at the start, or a disk of another node. */
     List<String> missing() {
         return unavailable.stream()
                 .filter(Unavailable::missing)
@@ -299,10 +346,12 @@ public final class DataServer implements AutoCloseable {
         }
     }
 
-    /** What is there can't be used, until the next start. */
+    /** The directory can't be used until the next start, or until its disk is given to this node. Each reason is logged once. */
     private Optional<ChunkDisk> giveUp(String path, Exception why) {
-        unavailable.removeIf(one -> one.path().equals(path));
-        unavailable.add(unavailable(path, why));
+        if (!unavailable.contains(new Unavailable(path, String.valueOf(why.getMessage()), true))) {
+            unavailable.removeIf(one -> one.path().equals(path));
+            unavailable.add(unavailable(path, why));
+        }
         return Optional.empty();
     }
 
@@ -321,7 +370,8 @@ public final class DataServer implements AutoCloseable {
                                 states.get(i), disks.get(i).counters()))
                         .toList(),
                 indexMemory.usedBytes(),
-                memory.allocatedBytes());
+                memory.allocatedBytes(),
+                unavailable.size());
     }
 
     /**

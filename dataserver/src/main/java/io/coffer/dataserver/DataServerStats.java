@@ -9,8 +9,9 @@ import java.util.List;
  *
  * @param indexMemoryBytes that the indexes take up
  * @param bufferBytes that were allocated for chunks on their way
+ * @param unopenedDisks configured directories that are empty, foreign or unreadable
  */
-public record DataServerStats(List<PerDisk> disks, long indexMemoryBytes, long bufferBytes) {
+public record DataServerStats(List<PerDisk> disks, long indexMemoryBytes, long bufferBytes, int unopenedDisks) {
     public DataServerStats {
         disks = List.copyOf(disks);
     }

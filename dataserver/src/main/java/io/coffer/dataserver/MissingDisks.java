@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes disks in that weren't mounted when the server started: the known one as soon as it is there, or a new one when an operator has called
- * that one lost. On a thread of its own.
+ * that one lost. Also takes in a disk of another node when an operator has given it to this one. On a thread of its own.
  */
 final class MissingDisks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MissingDisks.class);

@@ -13,6 +13,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
 import io.coffer.common.time.ManualTime;
+import io.coffer.dataserver.background.NodeRegistration;
 import io.coffer.dataserver.background.SystemGroup;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -108,6 +109,27 @@ final class MissingDisksTest {
         known.given().disk(new Disk(lost, NODE, "", Disk.State.FAILED, 100, 50));
         missing().look();
         assertThat(served()).hasSize(2).doesNotContain(lost);
+    }
+
+    @Test
+    void thePathThatShiftedMountsLeaveEmptyWaitsUntilTheDeadDiskIsCalledLost() throws Exception {
+        Disk dead = known.map().disks().values().stream()
+                .filter(disk -> disk.path().equals("/a"))
+                .findFirst()
+                .orElseThrow();
+        mounted.put("/a", mounted.put("/b", new CrashableFileSystem()));
+        for (int start = 0; start < 2; start++) {
+            server.close();
+            server = open();
+            new NodeRegistration(new SystemGroup(known, time, random), server.chunkStore())
+                    .run(new Node(NODE, "site/rack/node", ""));
+            missing().look();
+            assertThat(served()).hasSize(1);
+            assertThat(mounted.get("/b").list("")).isEmpty();
+        }
+        known.given().disk(new Disk(dead.id(), NODE, "", Disk.State.FAILED, 100, 50));
+        missing().look();
+        assertThat(served()).hasSize(2);
     }
 
     @Test

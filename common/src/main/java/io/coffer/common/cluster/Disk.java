@@ -4,6 +4,9 @@ import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.proto.metadata.ValueMessages;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A disk as the cluster sees it. {@code totalBytes} and {@code freeBytes} are what its dataserver last reported.
@@ -36,6 +39,21 @@ public record Disk(DiskId id, NodeId node, String path, State state, long totalB
                 case UNRECOGNIZED -> throw new IllegalArgumentException("unknown disk state");
             };
         }
+    }
+
+    /** Stands for an unknown disk at a path, so that the empty mount point does not become a new disk before an operator says so. */
+    public static Disk placeholder(NodeId node, String path) {
+        UUID id = UUID.nameUUIDFromBytes((node + " " + path).getBytes(StandardCharsets.UTF_8));
+        return new Disk(new DiskId(id), node, path, State.FAILED, 0, 0);
+    }
+
+    public boolean isPlaceholder() {
+        return id.equals(placeholder(node, path).id);
+    }
+
+    /** Whether its node, which the caller has looked up, is up and has not lost it. */
+    public boolean isInUse(@Nullable Node own) {
+        return own != null && own.state() == Node.State.UP && state != State.FAILED;
     }
 
     public Disk withReport(State newState, long newTotalBytes, long newFreeBytes) {

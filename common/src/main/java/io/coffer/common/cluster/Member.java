@@ -62,6 +62,16 @@ public record Member(
         return new Member(node, disk, behindSinceMillis, previous, false);
     }
 
+    /** The same member after a disk has moved to the node of this place; unchanged if it does not use that disk. */
+    public Member with(Place moved) {
+        return new Member(
+                disk.equals(moved.disk()) ? moved.node() : node,
+                disk,
+                behindSinceMillis,
+                previous != null && previous.disk().equals(moved.disk()) ? moved : previous,
+                previousComplete);
+    }
+
     /** Whether it is the same slot of the same disk, however far it is. */
     public boolean isSameDisk(Member other) {
         return node.equals(other.node) && disk.equals(other.disk);

@@ -22,7 +22,7 @@ public final class ObeyedMaps implements Supplier<ClusterMap> {
     public ClusterMap get() {
         ClusterMap map = maps.get();
         for (ChunkDisk disk : disks) {
-            disk.obey(map.revision());
+            disk.obey(map);
         }
         return map;
     }

@@ -6,6 +6,7 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
@@ -496,9 +497,13 @@ public final class ChunkDisk implements AutoCloseable {
                 disk.directory().obeyedRevision());
     }
 
-    /** Takes note that a cluster map was obeyed; the disk remembers it after {@link #storeObeyed}, or when it is closed. */
-    public void obey(long revision) {
-        disk.directory().obey(revision);
+    /** Fails the disk if the map gives it to another node. Otherwise it remembers the revision after {@link #storeObeyed}, or when it is closed. */
+    public void obey(ClusterMap map) {
+        if (disk.directory().isGivenAway(map)) {
+            disk.health().failed("another node has adopted it");
+        } else {
+            disk.directory().obey(map.revision());
+        }
     }
 
     /** Returns whether there was anything new to remember. */

@@ -1,5 +1,8 @@
 package io.coffer.dataserver.disk;
 
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
@@ -10,6 +13,7 @@ import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.dataserver.format.FormatException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
@@ -33,13 +37,18 @@ public final class DiskDirectory implements AutoCloseable {
     private final String path;
     private final DiskIdentity identity;
 
-    /** Null on a read-only disk, which nobody can harm. */
+    /** Null on a disk that is only read, which nobody can harm. */
     private final FileSystem.@Nullable Lock lock;
 
     private final ObeyedRevision obeyed;
 
-    private DiskDirectory(FileSystem files, String path, DiskIdentity identity, FileSystem.@Nullable Lock lock) {
-        this.obeyed = ObeyedRevision.read(files, path);
+    private DiskDirectory(
+            FileSystem files,
+            String path,
+            DiskIdentity identity,
+            FileSystem.@Nullable Lock lock,
+            ObeyedRevision obeyed) {
+        this.obeyed = obeyed;
         this.files = files;
         this.path = path;
         this.identity = identity;
@@ -50,9 +59,14 @@ public final class DiskDirectory implements AutoCloseable {
      * Who asks.
      *
      * @param expected the disk that was there last; null if an empty directory may become a new one
+     * @param map decides the node of each disk that it knows
      */
     public record Owner(
-            ClusterId cluster, NodeId node, @Nullable DiskId expected) {}
+            ClusterId cluster, NodeId node, @Nullable DiskId expected, ClusterMap map) {
+        public Owner(ClusterId cluster, NodeId node, @Nullable DiskId expected) {
+            this(cluster, node, expected, ClusterMap.EMPTY);
+        }
+    }
 
     /**
      * Opens the directory, and makes it a disk if it is empty.
@@ -70,10 +84,15 @@ public final class DiskDirectory implements AutoCloseable {
             files.createDirectories("");
         }
         boolean known = files.exists(DiskIdentity.FILE_NAME);
+        ObeyedRevision obeyed = ObeyedRevision.read(files, path);
         if (known) {
-            requireOwn(read(files, path), path, owner); // before the lock file appears in somebody else's directory
+            // Before the lock file appears in somebody else's directory.
+            requireOwn(read(files, path), obeyed, path, owner);
         } else {
-            requireEmpty(files, path, owner);
+            requireEmpty(files, path);
+            if (owner.expected() != null) {
+                throw new DiskMissingException(path, owner.expected());
+            }
         }
         FileSystem.Lock lock = lock(files, path);
         boolean opened = false;
@@ -82,14 +101,58 @@ public final class DiskDirectory implements AutoCloseable {
                 create(files, owner, nowMillis, random);
             }
             DiskIdentity identity = read(files, path);
-            requireOwn(identity, path, owner);
+            requireOwn(identity, obeyed, path, owner);
+            obeyed.raise(owner.map().revision());
+            DiskIdentity own =
+                    new DiskIdentity(identity.cluster(), owner.node(), identity.disk(), identity.createdMillis());
+            DiskDirectory directory = new DiskDirectory(files, path, own, lock, obeyed);
+            if (!own.equals(identity)) {
+                directory.noteAdoption(identity.node());
+            }
             opened = true;
-            return new DiskDirectory(files, path, identity, lock);
+            return directory;
         } finally {
             if (!opened && lock != null) {
                 lock.close();
             }
         }
+    }
+
+    /** The map has decided already, so a disk that cannot be written is used all the same. */
+    private void noteAdoption(NodeId former) {
+        LOG.info("disk {} at {} was adopted from node {}", identity.disk(), path, former);
+        if (readOnly()) {
+            return;
+        }
+        obeyed.store();
+        try {
+            files.replace(DiskIdentity.FILE_NAME, identity.encode());
+        } catch (IOException e) {
+            LOG.warn("disk {} still names its former node: {}", path, e.getMessage());
+        }
+    }
+
+    /** Returns the identity of the disk in a directory, or nothing if the directory is empty or missing. Writes nothing. */
+    public static Optional<DiskIdentity> identify(FileSystem files, String path)
+            throws DiskRefusedException, IOException {
+        if (!files.exists("")) {
+            return Optional.empty();
+        }
+        if (files.exists(DiskIdentity.FILE_NAME)) {
+            return Optional.of(read(files, path));
+        }
+        requireEmpty(files, path);
+        return Optional.empty();
+    }
+
+    /** Opens the disk of any node for reading only, unless another process is using it. */
+    public static DiskDirectory inspect(FileSystem files, String path) throws DiskRefusedException, IOException {
+        DiskIdentity identity = read(files, path);
+        FileSystem.Lock lock = lock(files, path);
+        if (lock != null) {
+            lock.close();
+        }
+        return new DiskDirectory(files, path, identity, null, ObeyedRevision.read(files, path));
     }
 
     private static DiskIdentity read(FileSystem files, String path) throws DiskRefusedException, IOException {
@@ -100,26 +163,49 @@ public final class DiskDirectory implements AutoCloseable {
         }
     }
 
-    private static void requireOwn(DiskIdentity identity, String path, Owner owner) throws DiskRefusedException {
+    private static void requireOwn(DiskIdentity identity, ObeyedRevision obeyed, String path, Owner owner)
+            throws DiskRefusedException {
         if (!identity.cluster().equals(owner.cluster())) {
             throw new DiskRefusedException(
                     path, "belongs to cluster " + identity.cluster() + ", not to " + owner.cluster());
         }
-        if (!identity.node().equals(owner.node())) {
-            throw new DiskRefusedException(path, "belongs to node " + identity.node() + ", not to " + owner.node());
+        Disk known = owner.map().disks().get(identity.disk());
+        boolean assigned = known != null && known.node().equals(owner.node());
+        if (assigned || identity.node().equals(owner.node()) && !isGivenAway(identity, obeyed, owner.map())) {
+            return;
         }
+        if (known == null) {
+            throw new DiskRefusedException(
+                    path,
+                    "belongs to node " + identity.node() + ", not to " + owner.node()
+                            + ", and is not on the cluster map: empty it to use it as a new disk");
+        }
+        Node holder = owner.map().nodes().get(known.node());
+        String advice = known.isInUse(holder)
+                ? "which is using it: this may be a copy"
+                : "which is not using it. If this is the disk and not an outdated copy, run 'coffer admin disk adopt "
+                        + known.id() + " --node " + owner.node() + "'";
+        throw new DiskRefusedException(
+                path, "belongs to node " + (holder == null ? known.node() : holder.label()) + ", " + advice, true);
     }
 
-    private static void requireEmpty(FileSystem files, String path, Owner owner)
-            throws DiskRefusedException, IOException {
+    /** A map that is older than one that the disk has obeyed, as that of a backup is, may not know of an adoption. */
+    private static boolean isGivenAway(DiskIdentity identity, ObeyedRevision obeyed, ClusterMap map) {
+        Disk known = map.disks().get(identity.disk());
+        return known != null && !known.node().equals(identity.node()) && map.revision() >= obeyed.revision();
+    }
+
+    /** Whether another node has adopted this disk, or a copy of it, since it was opened. */
+    public boolean isGivenAway(ClusterMap map) {
+        return isGivenAway(identity, obeyed, map);
+    }
+
+    private static void requireEmpty(FileSystem files, String path) throws DiskRefusedException, IOException {
         List<String> names = files.list("");
         for (String name : names) {
             if (!HARMLESS.contains(name)) {
                 throw new DiskRefusedException(path, "isn't a disk of Coffer and isn't empty: it has " + name);
             }
-        }
-        if (owner.expected() != null) {
-            throw new DiskMissingException(path, owner.expected());
         }
     }
 
@@ -185,7 +271,7 @@ public final class DiskDirectory implements AutoCloseable {
         }
     }
 
-    /** Whether the file system under the directory can't be written. */
+    /** Whether it is only read, as on a file system that can't be written. */
     public boolean readOnly() {
         return lock == null;
     }

@@ -4,7 +4,19 @@ package io.coffer.dataserver.disk;
 public final class DiskRefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 
+    private final boolean adoptable;
+
     public DiskRefusedException(String path, String why) {
+        this(path, why, false);
+    }
+
+    DiskRefusedException(String path, String why, boolean adoptable) {
         super(path + ": " + why);
+        this.adoptable = adoptable;
+    }
+
+    /** Whether it is a disk of another node of this cluster, which an operator may give to this one. */
+    public boolean isAdoptable() {
+        return adoptable;
     }
 }

@@ -3,6 +3,7 @@ package io.coffer.deploy.admin;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -105,6 +106,21 @@ final class NodeCommand {
         int replace(@Parameters(paramLabel = "DISK", description = "The id of the lost one.") String disk)
                 throws AdminFailure {
             return tell("POST", "disks", disk, "replace");
+        }
+
+        @Command(
+                name = "adopt",
+                description = "Give disks, with their data, to the dataserver at which they are mounted now.",
+                mixinStandardHelpOptions = true)
+        int adopt(
+                @Parameters(paramLabel = "DISK", arity = "1..*", description = "The id of a disk.") List<String> disks,
+                @Option(names = "--node", required = true, paramLabel = "NODE", description = "Its name or id.")
+                        String node)
+                throws AdminFailure {
+            for (String disk : disks) {
+                send("POST", Map.of("node", node), "disks", disk, "adopt");
+            }
+            return 0;
         }
 
         @Command(

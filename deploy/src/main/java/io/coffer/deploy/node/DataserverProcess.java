@@ -6,8 +6,11 @@ import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.DirectoryNames;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.Heartbeat;
@@ -17,11 +20,11 @@ import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.dataserver.DataServer;
 import io.coffer.dataserver.DataServerOptions;
+import io.coffer.dataserver.DiskAdoption;
 import io.coffer.dataserver.DiskConfig;
 import io.coffer.dataserver.background.MaintenanceRates;
 import io.coffer.dataserver.background.NodeRegistration;
 import io.coffer.dataserver.background.SystemGroup;
-import io.coffer.dataserver.disk.DiskRefusedException;
 import io.coffer.dataserver.repair.RepairEngine;
 import io.coffer.dataserver.repair.RepairQueue;
 import io.coffer.dataserver.repair.RunningRepair;
@@ -41,6 +44,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** {@code coffer dataserver}: the chunks of one host. */
 final class DataserverProcess implements RoleProcess {
@@ -71,7 +75,8 @@ final class DataserverProcess implements RoleProcess {
             RepairQueue repairs = new RepairQueue(Ticker.SYSTEM);
             ClusterClock clock = node.clock();
             SystemGroup group = new SystemGroup(metadata, clock, random);
-            DataServer data = opened.add(open(config, node, readMap(group), repairs, clock, random));
+            Node self = node.node(reachedAt, "");
+            DataServer data = opened.add(open(config, node, self, group, repairs, random));
             RemoteChunkStores stores = opened.add(new RemoteChunkStores(
                     metadata.watch()::current,
                     new RemoteChunkStores.Caller(
@@ -94,7 +99,6 @@ final class DataserverProcess implements RoleProcess {
             metadata.watch().listen(map -> server.dismiss(map.removed().keySet()));
             server.dismiss(metadata.watch().current().removed().keySet());
             opened.add(() -> server.drain(DRAIN_TIMEOUT));
-            Node self = node.node(reachedAt, "");
             opened.add(HeartbeatSender.start(
                             metadata,
                             millis -> new Heartbeat(
@@ -138,11 +142,11 @@ final class DataserverProcess implements RoleProcess {
     private static DataServer open(
             DataserverConfig config,
             JoinedNode node,
-            ClusterMap known,
+            Node self,
+            SystemGroup group,
             RepairQueue repairs,
-            ClusterClock clock,
             SecureRandom random)
-            throws StartException, IOException {
+            throws StartException, IOException, InterruptedException {
         DataServerOptions defaults = DataServerOptions.DEFAULT;
         MaintenanceRates rates = defaults.maintenance();
         DataServerOptions options = new DataServerOptions(
@@ -151,35 +155,32 @@ final class DataserverProcess implements RoleProcess {
                 defaults.bufferBytes(),
                 new MaintenanceRates(
                         rates.compactBytesPerSecond(), config.scrubPeriod(), rates.maxScrubBytesPerSecond()));
-        List<DiskConfig> disks = new ArrayList<>();
+        List<String> paths = new ArrayList<>();
         for (String disk : config.disks()) {
-            String path = DirectoryNames.canonical(disk);
-            disks.add(DiskConfig.of(path, node.identity().node(), known));
+            paths.add(DirectoryNames.canonical(disk));
         }
-        try {
-            DataServer data = DataServer.open(
-                    disks,
-                    node.identity().cluster(),
-                    node.identity().node(),
-                    options,
-                    new DataServer.Surroundings(
-                            SharedFileSystems.of(disks)::at, clock, Ticker.SYSTEM, random, repairs));
-            if (data.disks().isEmpty()) {
-                String reason = data.unavailable().getFirst().reason();
-                data.close();
-                throw new StartException("no disk can be used: " + reason);
-            }
-            return data;
-        } catch (DiskRefusedException e) {
-            throw new StartException(String.valueOf(e.getMessage()), e);
+        ClusterId cluster = node.identity().cluster();
+        Function<Function<String, FileSystem>, DataServer.Surroundings> around =
+                files -> new DataServer.Surroundings(files, node.clock(), Ticker.SYSTEM, random, repairs);
+        ClusterMap known = adopt(new DiskAdoption(paths, cluster, self, group, around.apply(RealFileSystem::at)));
+        List<DiskConfig> disks = paths.stream()
+                .map(path -> DiskConfig.of(path, self.id(), known))
+                .toList();
+        DataServer data =
+                DataServer.openOwn(disks, cluster, self.id(), options, around.apply(SharedFileSystems.of(disks)::at));
+        if (data.disks().isEmpty()) {
+            String reason = data.unavailable().getFirst().reason();
+            data.close();
+            throw new StartException("no disk can be used: " + reason);
         }
+        return data;
     }
 
-    /** Knows which disk was where. */
-    private static ClusterMap readMap(SystemGroup group) throws StartException, InterruptedException {
+    /** Returns the map that says which disks are this node's, and where they were. */
+    private static ClusterMap adopt(DiskAdoption adoption) throws StartException, InterruptedException {
         return Waiting.until("can't read the cluster map: no metaserver answers", () -> {
             try {
-                return Optional.of(group.map());
+                return adoption.attempt();
             } catch (RefusedException e) {
                 throw new StartException("the cluster refuses this dataserver: " + e.getMessage(), e);
             } catch (MetadataUnavailableException e) {

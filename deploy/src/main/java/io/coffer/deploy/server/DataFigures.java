@@ -67,7 +67,11 @@ final class DataFigures {
             Figure.gauge(
                     "coffer.chunk.buffer.bytes",
                     "Memory allocated for chunks on their way",
-                    DataServerStats::bufferBytes));
+                    DataServerStats::bufferBytes),
+            Figure.gauge(
+                    "coffer.disks.unopened",
+                    "Configured disks that are not mounted, belong to another node or cannot be opened",
+                    DataServerStats::unopenedDisks));
 
     static final List<Figure<RepairEngine>> REPAIR = List.of(
             Figure.gauge(

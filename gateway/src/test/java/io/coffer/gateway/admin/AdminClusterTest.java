@@ -135,6 +135,33 @@ final class AdminClusterTest extends AdminFixture {
     }
 
     @Test
+    void aDiskIsGivenToAnotherNodeUnlessItsOwnIsUsingIt() {
+        group.given().node(new Node(node(1), "site/rack/one", ""));
+        group.given().node(new Node(node(2), "site/rack/two", ""));
+        group.given().disk(new Disk(disk(1), node(1), "/a", Disk.State.HEALTHY, 100, 50));
+        String adopt = "/v1/disks/" + disk(1) + "/adopt";
+        String second = "{\"node\":\"" + node(2) + "\"}";
+        refused(run("POST", adopt, second), 409, "InUse");
+        refused(run("POST", adopt, "{\"node\":\"nobody\"}"), 404, "NoSuchNode");
+        refused(run("POST", "/v1/disks/" + disk(2) + "/adopt", second), 404, "NoSuchDisk");
+
+        group.tell(new NodeCommand.SetNodeState(node(1), Node.State.DOWN));
+        assertThat(run("POST", adopt, second).status()).isEqualTo(204);
+        assertThat(group.map().disks().get(disk(1)).node()).isEqualTo(node(2));
+    }
+
+    @Test
+    void callingADiskLostSparesTheHealthyOneThatHasTakenItsPath() {
+        Disk healthy = new Disk(disk(2), node(1), "/a", Disk.State.HEALTHY, 100, 50);
+        group.given().node(new Node(node(1), "site/rack/one", "").withState(Node.State.DOWN));
+        group.given().disk(new Disk(disk(1), node(1), "/a", Disk.State.FAILED, 100, 50));
+        group.given().disk(healthy);
+        assertThat(run("POST", "/v1/disks/" + disk(1) + "/replace", "").status())
+                .isEqualTo(204);
+        assertThat(group.map().disks().get(disk(2))).isEqualTo(healthy);
+    }
+
+    @Test
     void orphansThatAreHeldAreShownAndDeletedOnAnOperatorsWord() {
         DiskId many = disk(1);
         DiskId older = disk(2);

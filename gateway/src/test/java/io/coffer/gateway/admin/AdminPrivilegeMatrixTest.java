@@ -181,6 +181,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FO        DELETE tokens/t
             FOR       GET disks
             FO        POST disks/d/replace
+            FO        POST disks/d/adopt
             FO        DELETE disks/d
             FOR       GET orphans
             FO        DELETE orphans/d

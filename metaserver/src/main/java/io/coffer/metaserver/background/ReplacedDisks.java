@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes disks off the cluster map that were replaced: those that have failed, whose path an operator has given to another one or another one
- * has taken, and that no volume uses any more.
+ * Takes failed disks off the cluster map once an operator has called them lost and no volume uses them, and placeholders once a disk is at their
+ * path. A real disk stays although another one has its path: the mounts may have shifted, and it keeps the vacated mount point from becoming a disk.
  */
 final class ReplacedDisks implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(ReplacedDisks.class);
@@ -48,10 +48,11 @@ final class ReplacedDisks implements Step {
 
     private static boolean isReplaced(ClusterMap map, Disk lost) {
         return lost.path().isEmpty()
-                || map.disks().values().stream()
-                        .anyMatch(disk -> disk.state() != Disk.State.FAILED
-                                && disk.node().equals(lost.node())
-                                && disk.path().equals(lost.path()));
+                || lost.isPlaceholder()
+                        && map.disks().values().stream()
+                                .anyMatch(disk -> disk.state() != Disk.State.FAILED
+                                        && disk.node().equals(lost.node())
+                                        && disk.path().equals(lost.path()));
     }
 
     private static boolean isUsed(ClusterMap map, DiskId disk) {

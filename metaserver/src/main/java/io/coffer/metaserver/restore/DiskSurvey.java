@@ -17,6 +17,7 @@ import io.coffer.metaserver.store.AppliedIndex;
 import io.coffer.metaserver.store.GroupStore;
 import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,10 +76,20 @@ public final class DiskSurvey {
             Member.Place place = new Member.Place(node.id(), disk.disk());
             try {
                 list(place, chunks);
-                disks.put(place, disk);
+                keepLatest(place, disk);
             } catch (ChunkException e) {
                 trouble.accept("The disk at " + disk.path() + " can't be looked at: " + e.getMessage());
             }
+        }
+    }
+
+    /** An adoption can leave a copy of a disk at its former node. That copy has obeyed no later map. */
+    private void keepLatest(Member.Place place, DiskStatus disk) {
+        disks.entrySet()
+                .removeIf(other -> other.getKey().disk().equals(place.disk())
+                        && other.getValue().obeyedRevision() <= disk.obeyedRevision());
+        if (disks.keySet().stream().noneMatch(other -> other.disk().equals(place.disk()))) {
+            disks.put(place, disk);
         }
     }
 
@@ -140,12 +151,20 @@ public final class DiskSurvey {
     }
 
     /** A volume of the backup, with the members that have its chunks now. */
-    Volume relocate(Volume volume) {
+    Volume relocate(Volume backedUp) {
+        Volume volume = atPresentNodes(backedUp);
         long away = volume.members().stream()
                 .filter(member -> !disks.containsKey(member.place()))
                 .count();
         Census census = census(volume.id(), volume.scheme().readQuorum() - away);
         return new VolumeRelocation(volume, census.chunks, census.extents, disks.keySet()).result();
+    }
+
+    /** Other nodes may have adopted disks since the backup. */
+    private Volume atPresentNodes(Volume volume) {
+        List<Member> members = new ArrayList<>(volume.members());
+        disks.keySet().forEach(place -> members.replaceAll(member -> member.with(place)));
+        return new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), volume.state(), members);
     }
 
     /** A coded volume that was made after the backup, as its chunks show it. */

@@ -180,6 +180,7 @@ public final class CallerRights implements ServerInterceptor {
                 // Of a gateway for an operator who calls a disk lost.
                 caller.role() != Node.Role.DATASERVER
                         || is(caller, command.getRegisterDisk().getDisk().getNode());
+            case ADOPT_DISKS -> is(caller, command.getAdoptDisks().getNode());
             case REPORT_DISK, MEMBER_CAUGHT_UP -> caller.role() != Node.Role.GATEWAY;
             case SET_NODE_STATE ->
                 // A gateway tells it for an operator who calls a node lost. Only heartbeats say that a node is up.

@@ -35,13 +35,15 @@ final class ReplacedDisksTest {
     }
 
     @Test
-    void aLostDiskGoesOnceAnotherIsAtItsPathOrAnOperatorGaveItUp() {
+    void aLostDiskGoesOnceAnOperatorGaveItUpAndAPlaceholderOnceADiskIsAtItsPath() {
         Disk lost = disk(1, "/a", Disk.State.FAILED);
         Disk givenUp = disk(2, "", Disk.State.FAILED);
         Disk away = disk(3, "/c", Disk.State.FAILED);
         Disk healthy = disk(4, "/a", Disk.State.HEALTHY);
-        assertThat(replaced(List.of(lost, givenUp, away, healthy), new Member(NODE, healthy.id())))
-                .containsExactlyInAnyOrder(lost, givenUp);
+        Disk filled = Disk.placeholder(NODE, "/a");
+        Disk vacant = Disk.placeholder(NODE, "/d");
+        assertThat(replaced(List.of(lost, givenUp, away, healthy, filled, vacant), new Member(NODE, healthy.id())))
+                .containsExactlyInAnyOrder(filled, givenUp);
     }
 
     @Test

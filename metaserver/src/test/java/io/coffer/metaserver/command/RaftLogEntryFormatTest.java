@@ -9,8 +9,10 @@ import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.id.PartitionId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.id.UploadId;
@@ -31,6 +33,7 @@ import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.object.ClientToken;
@@ -53,6 +56,7 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -404,6 +408,23 @@ class RaftLogEntryFormatTest {
     }
 
     @Test
+    void adoptionsOfDisksHaveTheirBytes() {
+        DiskId disk = new DiskId(new UUID(1, 2));
+        NodeId node = new NodeId(new UUID(3, 4));
+        NodeCommand.AdoptDisks.Found found =
+                new NodeCommand.AdoptDisks.Found(disk, new NodeId(new UUID(5, 6)), "/a", 7);
+        Map.of(
+                        new NodeCommand.AdoptDisks(node, List.of(found), List.of("/b")),
+                        "9203480a12090300000000000000110400000000000000122e0a12090100000000000000110200000000000000"
+                                + "12120905000000000000001106000000000000001a022f6120071a022f62",
+                        new NodeCommand.ReassignDisk(disk, node),
+                        "9a03280a120901000000000000001102000000000000001212090300000000000000110400000000000000")
+                .forEach((command, golden) -> assertThat(
+                                HEX.formatHex(MetadataCodec.encode(command).toByteArray()))
+                        .isEqualTo(golden));
+    }
+
+    @Test
     void commandsKeepTheirNumbers() {
         assertThat(CommandMessages.Command.getDescriptor().getFields().stream()
                         .map(field -> field.getNumber() + " " + field.getName())
@@ -414,7 +435,7 @@ class RaftLogEntryFormatTest {
                                 + "cket_deletion, 11 cancel_bucket_deletion, 12 finish_bucket_deletion, 13 register_node, 14 register"
                                 + "_disk, 15 report_disk, 16 create_volume, 17 update_volume, 18 set_node_state, 19 set_node_draining"
                                 + ", 20 remove_node, 21 remove_disk, 22 mark_behind, 23 member_caught_up, 24 set_group, 25 create_tok"
-                                + "en, 26 redeem_token, 27 delete_token, 28 set_document, 29 set_bucket_setting, 30 set_bucket_document, 31 note_settings_applied, 32 set_group_behind, 40 begin_purge, 41 note_purge, 60 raise_cluster_version, 170 create_policy, 171 delete_policy, 172 set_default_policy, "
+                                + "en, 26 redeem_token, 27 delete_token, 28 set_document, 29 set_bucket_setting, 30 set_bucket_document, 31 note_settings_applied, 32 set_group_behind, 40 begin_purge, 41 note_purge, 50 adopt_disks, 51 reassign_disk, 60 raise_cluster_version, 170 create_policy, 171 delete_policy, 172 set_default_policy, "
                                 + "180 put_entity, 181 delete_entity, 182 replace_access_key, 183 note_key_uses, 184 put_tenant, 185 delete_tenant, 186 set_account_tenant, "
                                 + "230 delete_volume, "
                                 + "101 open_partition, 102 close_partition, 10"

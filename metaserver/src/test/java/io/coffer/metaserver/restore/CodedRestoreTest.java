@@ -277,6 +277,16 @@ final class CodedRestoreTest {
     }
 
     @Test
+    void aDiskThatAnotherNodeHasAdoptedSinceKeepsItsSlotsAlsoInAnEmptyVolume() throws Exception {
+        Member adopted = new Member(member(7).node(), member(0).disk());
+        disks.addDisk(adopted.node(), adopted.disk());
+        store(CODED, put("a", extent(CODED)), 0, 1, 2, 3, 4);
+        assertThat(restore(0)).isEmpty();
+        assertThat(membersOf(CODED)).startsWith(adopted);
+        assertThat(membersOf(COPIES)).startsWith(adopted);
+    }
+
+    @Test
     void whatADeleteLeftOnOneDiskPutsNoMemberBehind() throws Exception {
         store(CODED, put("kept", extent(CODED)), 0, 1, 2, 3, 4);
         store(CODED, put("deleted", extent(CODED)), 0);

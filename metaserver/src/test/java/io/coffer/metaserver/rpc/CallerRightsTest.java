@@ -306,6 +306,12 @@ final class CallerRightsTest {
         assertThat(tell(role -> new NodeCommand.RegisterDisk(disk(OTHER), 1)))
                 .as("an operator calls it lost")
                 .isEqualTo(NO_DATASERVER);
+        assertThat(tell(role -> new NodeCommand.AdoptDisks(self(role), List.of(), List.of())))
+                .isEqualTo(ALL);
+        assertThat(tell(role -> new NodeCommand.AdoptDisks(OTHER, List.of(), List.of())))
+                .isEmpty();
+        assertThat(tell(role -> new NodeCommand.ReassignDisk(disk(OTHER).id(), self(role))))
+                .isEqualTo(NO_DATASERVER);
         assertThat(tell(role -> new VolumeCommand.MemberCaughtUp(new VolumeId(1), 0, 1, 1, 1)))
                 .isEqualTo(NO_GATEWAY);
         assertThat(ask(new ClusterQuery.GetClusterMap())).isEqualTo(ALL);

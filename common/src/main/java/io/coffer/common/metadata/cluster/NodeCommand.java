@@ -10,6 +10,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupCommand;
+import io.coffer.proto.metadata.AdoptionMessages;
 import io.coffer.proto.metadata.CommandMessages;
 import java.util.List;
 
@@ -118,6 +119,68 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
 
         public static RemoveDisk fromMessage(CommandMessages.RemoveDisk m) {
             return new RemoveDisk(IdCodec.disk(m.getDisk()));
+        }
+    }
+
+    /**
+     * Gives a dataserver that has no disks yet those that it has found. Passes over a disk that its node is using, and over an outdated copy of
+     * one; the map tells the outcome.
+     *
+     * @param emptyPaths get placeholders if a disk is adopted, because further disks may be missing there
+     */
+    record AdoptDisks(NodeId node, List<Found> disks, List<String> emptyPaths) implements NodeCommand<Reply.Done> {
+        /**
+         * A disk at one of the node's paths.
+         *
+         * @param formerNode as the disk's identity file names it
+         * @param sequence of its last durable commit
+         */
+        public record Found(DiskId disk, NodeId formerNode, String path, long sequence) {
+            AdoptionMessages.FoundDisk toMessage() {
+                return AdoptionMessages.FoundDisk.newBuilder()
+                        .setDisk(IdCodec.encode(disk))
+                        .setFormerNode(IdCodec.encode(formerNode))
+                        .setPath(path)
+                        .setSequence(sequence)
+                        .build();
+            }
+
+            static Found fromMessage(AdoptionMessages.FoundDisk m) {
+                return new Found(
+                        IdCodec.disk(m.getDisk()), IdCodec.node(m.getFormerNode()), m.getPath(), m.getSequence());
+            }
+        }
+
+        public AdoptDisks {
+            disks = List.copyOf(disks);
+            emptyPaths = List.copyOf(emptyPaths);
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getAdoptDisksBuilder()
+                    .setNode(IdCodec.encode(node))
+                    .addAllDisks(Messages.map(disks, Found::toMessage))
+                    .addAllEmptyPaths(emptyPaths);
+        }
+
+        public static AdoptDisks fromMessage(AdoptionMessages.AdoptDisks m) {
+            return new AdoptDisks(
+                    IdCodec.node(m.getNode()),
+                    Messages.map(m.getDisksList(), Found::fromMessage),
+                    m.getEmptyPathsList());
+        }
+    }
+
+    /** Gives a disk to the dataserver that an operator names. NODE_IN_USE while another node is using it. */
+    record ReassignDisk(DiskId disk, NodeId node) implements NodeCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getReassignDiskBuilder().setDisk(IdCodec.encode(disk)).setNode(IdCodec.encode(node));
+        }
+
+        public static ReassignDisk fromMessage(AdoptionMessages.ReassignDisk m) {
+            return new ReassignDisk(IdCodec.disk(m.getDisk()), IdCodec.node(m.getNode()));
         }
     }
 

@@ -126,6 +126,8 @@ public final class MetadataCodec {
             case REMOVE_NODE -> NodeCommand.RemoveNode.fromMessage(m.getRemoveNode());
             case REGISTER_DISK -> NodeCommand.RegisterDisk.fromMessage(m.getRegisterDisk());
             case REPORT_DISK -> NodeCommand.ReportDisk.fromMessage(m.getReportDisk());
+            case ADOPT_DISKS -> NodeCommand.AdoptDisks.fromMessage(m.getAdoptDisks());
+            case REASSIGN_DISK -> NodeCommand.ReassignDisk.fromMessage(m.getReassignDisk());
             case REMOVE_DISK -> NodeCommand.RemoveDisk.fromMessage(m.getRemoveDisk());
             case SET_GROUP -> NodeCommand.SetGroup.fromMessage(m.getSetGroup());
             case SET_GROUP_BEHIND -> NodeCommand.SetGroupBehind.fromMessage(m.getSetGroupBehind());

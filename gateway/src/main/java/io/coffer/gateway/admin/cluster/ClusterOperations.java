@@ -88,8 +88,12 @@ final class ClusterOperations {
     }
 
     private Node node(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        String named = request.path("node");
-        return map().nodes().values().stream()
+        return node(map(), request.path("node"));
+    }
+
+    /** Finds a node by its name or id. */
+    static Node node(ClusterMap map, String named) throws AdminException {
+        return map.nodes().values().stream()
                 .filter(node ->
                         node.name().equals(named) || node.id().toString().equals(named))
                 .findFirst()

@@ -135,6 +135,14 @@ public final class ClusterRoutes {
                                 "Declares a disk lost for good, so that what is at its path may become a new one. 409 DiskInUse unless it has failed or its node is down.")
                         .does(disks::replace),
                 route(
+                                "AdoptDisk",
+                                "POST disks/{disk}/adopt",
+                                OPERATIONS,
+                                "Gives a disk, with its data, to the dataserver at which it is mounted now. 409 InUse while its former node is using it.")
+                        .body(Field.name("node", "The name or id of that dataserver.")
+                                .needed())
+                        .does(disks::adopt),
+                route(
                                 "RemoveDisk",
                                 "DELETE disks/{disk}",
                                 OPERATIONS,

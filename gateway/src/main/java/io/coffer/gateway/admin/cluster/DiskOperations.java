@@ -113,6 +113,9 @@ final class DiskOperations {
         if (disk.path().isEmpty()) {
             return "called lost by an operator; goes when no volume uses it any more";
         }
+        if (disk.isPlaceholder()) {
+            return "keeps an empty path from becoming a disk after an adoption; call it lost to allow that";
+        }
         if (told.isEmpty()) {
             return "its node doesn't answer";
         }
@@ -143,7 +146,7 @@ final class DiskOperations {
         }
         for (Disk disk : map.disks().values()) {
             boolean isThere = disk.node().equals(lost.node()) && disk.path().equals(lost.path());
-            if (isThere && mayBeLost(map, disk)) {
+            if (disk.equals(lost) || isThere && disk.state() == Disk.State.FAILED) {
                 Disk given =
                         new Disk(disk.id(), disk.node(), "", Disk.State.FAILED, disk.totalBytes(), disk.freeBytes());
                 // At sequence 0 it has nothing that anybody relies on, should it come back.
@@ -154,8 +157,15 @@ final class DiskOperations {
 
     /** Not of a disk that its node has now. A dataserver without any disk doesn't run, so nobody has said that this one failed. */
     private static boolean mayBeLost(ClusterMap map, Disk disk) {
-        Node node = map.nodes().get(disk.node());
-        return disk.state() == Disk.State.FAILED || node == null || node.state() != Node.State.UP;
+        return !disk.isInUse(map.nodes().get(disk.node()));
+    }
+
+    /** Gives a disk to the dataserver at which it is mounted now. */
+    void adopt(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        ClusterMap map = map();
+        DiskId disk = disk(map, request).id();
+        NodeId node = ClusterOperations.node(map, request.required("node")).id();
+        metadata.tell(new NodeCommand.ReassignDisk(disk, node));
     }
 
     /** Of a disk that is lost for good and that no volume uses any more. */

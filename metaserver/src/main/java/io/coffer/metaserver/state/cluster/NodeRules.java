@@ -47,6 +47,8 @@ public final class NodeRules {
             case NodeCommand.RegisterDisk c -> registerDisk(tx, stamp, c);
             case NodeCommand.ReportDisk c -> reportDisk(tx, stamp, c);
             case NodeCommand.RemoveDisk c -> removeDisk(tx, c);
+            case NodeCommand.AdoptDisks c -> AdoptionRules.adopt(tx, c);
+            case NodeCommand.ReassignDisk c -> AdoptionRules.reassign(tx, c);
             case NodeCommand.SetGroup c -> setGroup(tx, c);
             case NodeCommand.SetGroupBehind c -> setGroupBehind(tx, c);
         };
@@ -136,7 +138,7 @@ public final class NodeRules {
     }
 
     /** Since when a disk that starts may miss chunks that it had acknowledged. */
-    private static long missingSince(@Nullable DiskReport report, long sequence) {
+    static long missingSince(@Nullable DiskReport report, long sequence) {
         return report == null || sequence < report.sequence()
                 ? Member.BEHIND_FROM_THE_START
                 : Math.max(
@@ -226,7 +228,7 @@ public final class NodeRules {
         return disk;
     }
 
-    private static Node require(Transaction tx, NodeId id) throws RefusedException {
+    static Node require(Transaction tx, NodeId id) throws RefusedException {
         Node node = tx.get(ClusterRows.NODES, ClusterRows.node(id));
         if (node == null) {
             throw new RefusedException(Refusal.NO_SUCH_NODE, id.toString());
@@ -242,7 +244,7 @@ public final class NodeRules {
         MapRows.put(tx, ClusterRows.NODES, ClusterRows.node(node.id()), node);
     }
 
-    private static void put(Transaction tx, Disk disk) {
+    static void put(Transaction tx, Disk disk) {
         MapRows.put(tx, ClusterRows.DISKS, ClusterRows.disk(disk.id()), disk);
     }
 }

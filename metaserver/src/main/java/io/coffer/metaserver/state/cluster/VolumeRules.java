@@ -222,11 +222,11 @@ public final class VolumeRules {
         return tx.get(ClusterRows.VOLUMES, ClusterRows.volume(id));
     }
 
-    private static Volume with(Volume volume, VolumeId id, long epoch, List<Member> members) {
+    static Volume with(Volume volume, VolumeId id, long epoch, List<Member> members) {
         return new Volume(id, epoch, volume.policy(), volume.scheme(), volume.state(), members);
     }
 
-    private static Reply put(Transaction tx, Volume volume) {
+    static Reply put(Transaction tx, Volume volume) {
         MapRows.put(tx, ClusterRows.VOLUMES, ClusterRows.volume(volume.id()), volume);
         return new VolumeReply(volume);
     }

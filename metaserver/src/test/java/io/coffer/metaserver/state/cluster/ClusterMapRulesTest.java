@@ -469,4 +469,18 @@ class ClusterMapRulesTest {
                         new ClusterCommand.SetDocument("big", 0, ByteBuffer.allocate(Limits.MAX_DOCUMENT_BYTES + 1))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
     }
+
+    @Test
+    void aReassignedDiskStaysThePreviousPlaceOfItsSlot() throws RefusedException {
+        group.tell(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), 1));
+        group.tell(new NodeCommand.SetNodeState(node(1).id(), Node.State.LOST));
+        group.tell(new RegisterNode(metaserver(1)));
+        assertThat(refusal(
+                        new NodeCommand.ReassignDisk(disk(1).id(), metaserver(1).id())))
+                .isEqualTo(Refusal.INVALID_ARGUMENT);
+        group.tell(new NodeCommand.ReassignDisk(disk(1).id(), node(2).id()));
+        Volume volume = map().volumes().get(FIRST);
+        assertThat(volume.epoch()).isEqualTo(3);
+        assertThat(volume.members().getFirst().previous()).isEqualTo(new Member.Place(node(2).id(), disk(1).id()));
+    }
 }
