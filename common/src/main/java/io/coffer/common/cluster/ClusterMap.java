@@ -148,4 +148,15 @@ public record ClusterMap(
                         Messages.map(m.getGoneList(), RemovedNode::fromMessage))
                 .withPolicies(Messages.map(m.getPoliciesList(), ProtectionPolicy::fromMessage));
     }
+
+    /** Whether a disk has not failed and its node is up. */
+    public boolean answers(Member.Place place) {
+        return RepairStatus.answers(this, place);
+    }
+
+    /** See {@link Disk#isNearlyFull}; false for an unknown disk. */
+    public boolean isNearlyFull(DiskId id) {
+        Disk disk = disks.get(id);
+        return disk != null && disk.isNearlyFull();
+    }
 }

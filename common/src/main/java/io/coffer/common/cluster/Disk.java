@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param path where its node mounts it; for people
  */
 public record Disk(DiskId id, NodeId node, String path, State state, long totalBytes, long freeBytes) {
+    /** A disk is nearly full when less than one part in so many is free. */
+    private static final int NEARLY_FULL_FRACTION = 50;
+
     /** What a disk is good for. */
     public enum State {
         /** Reads and writes. */
@@ -54,6 +57,21 @@ public record Disk(DiskId id, NodeId node, String path, State state, long totalB
     /** Whether its node, which the caller has looked up, is up and has not lost it. */
     public boolean isInUse(@Nullable Node own) {
         return own != null && own.state() == Node.State.UP && state != State.FAILED;
+    }
+
+    /** Whether it is full, or has too little room to catch up on writes that it misses. A full disk reports no free bytes. */
+    public boolean isNearlyFull() {
+        return state != State.FAILED && freeBytes < totalBytes / NEARLY_FULL_FRACTION;
+    }
+
+    /** Whether it refuses writes for lack of room, as opposed to a disk that is mounted read-only. */
+    public boolean isFull() {
+        return state == State.READ_ONLY && isNearlyFull();
+    }
+
+    /** Whether it may get new members. */
+    public boolean hasRoom() {
+        return state == State.HEALTHY && !isNearlyFull();
     }
 
     public Disk withReport(State newState, long newTotalBytes, long newFreeBytes) {

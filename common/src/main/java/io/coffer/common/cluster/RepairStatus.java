@@ -26,7 +26,8 @@ public record RepairStatus(
                 behind += member.isCurrent() ? 0 : 1;
                 gone += isGone(map, member.place()) ? 1 : 0;
             }
-            if (live == volume.scheme().width()) {
+            // The previous disk of a member that moves may have missed writes, and the map does not say whether it has.
+            if (live == volume.scheme().width() && volume.members().stream().allMatch(Member::isCurrent)) {
                 healthy++;
             } else if (live >= volume.scheme().writeQuorum()) {
                 degraded++;

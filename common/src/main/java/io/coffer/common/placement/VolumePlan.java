@@ -11,14 +11,19 @@ import io.coffer.common.id.VolumeId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
  * Which volumes of a kind are still needed, so that every disk has its share of them: a pure function of the cluster map. Volumes are
  * only ever added; a new disk gets volumes of its own, together with the least used of the others.
+ *
+ * <p>One full member keeps a volume from taking writes. So new volumes are made only of disks with room, and a disk with room gets another
+ * volume when each of its own has a nearly full member.
  */
 public final class VolumePlan {
     /** Enough for writers not to queue behind one another where there are few disks. */
@@ -33,13 +38,21 @@ public final class VolumePlan {
     /** The group numbers volumes by itself. */
     private static final VolumeId UNNUMBERED = new VolumeId(1);
 
+    private final ClusterMap map;
     private final VolumeKind kind;
     private final DiskChoice choice;
+    private final DiskRoom room;
+
+    /** The disks that are in a volume without a nearly full member. */
+    private final Set<DiskId> reachable = new HashSet<>();
+
     private final Map<DiskId, Integer> firsts = new HashMap<>();
     private int volumes;
 
     private VolumePlan(ClusterMap map, VolumeKind kind) {
+        this.map = map;
         this.kind = kind;
+        this.room = new DiskRoom(map);
         this.choice = new DiskChoice(map, kind.sites());
         for (Volume volume : map.volumes().values()) {
             if (volume.policy().equals(kind.toString()) && volume.state() == Volume.State.OPEN) {
@@ -52,9 +65,12 @@ public final class VolumePlan {
         volumes++;
         firsts.merge(members.getFirst().disk(), 1, Integer::sum);
         choice.count(members);
+        if (members.stream().noneMatch(member -> map.isNearlyFull(member.disk()))) {
+            members.forEach(member -> reachable.add(member.disk()));
+        }
     }
 
-    /** The volumes to create, in order, at most so many; none while too few disks are there for one. */
+    /** The volumes to create, in order, at most so many; none while too few disks have room for one. */
     public static List<Volume> missing(ClusterMap map, VolumeKind kind, int limit) {
         return new VolumePlan(map, kind).missing(limit);
     }
@@ -69,7 +85,13 @@ public final class VolumePlan {
                                 CODED_MEMBERS_PER_DISK * disks, kind.scheme().width())
                         : VOLUMES_PER_DISK * disks);
         while (missing.size() < limit) {
-            Optional<Volume> next = next(disk -> volumes < wanted || lacksShare(disk.id(), wanted));
+            Optional<Volume> next = next(
+                    disk -> volumes < wanted || lacksShare(disk.id(), wanted) || !reachable.contains(disk.id()),
+                    Disk::hasRoom);
+            if (next.isEmpty() && volumes == 0) {
+                // Without any volume, writers could not tell that the disks are full.
+                next = next(disk -> true, disk -> true);
+            }
             if (next.isEmpty()) {
                 break;
             }
@@ -90,12 +112,14 @@ public final class VolumePlan {
         return choice.memberships(disk) < Math.max(1, isCoded() ? share / 2 : share);
     }
 
-    /** The least used of the disks that may begin a volume, and those that go best with it. */
-    private Optional<Volume> next(Predicate<Disk> mayBegin) {
+    /** The least used of the disks that may begin a volume, and the allowed ones that go best with it. Disks with ample room come first. */
+    private Optional<Volume> next(Predicate<Disk> mayBegin, Predicate<Disk> allowed) {
         List<DiskId> chosen = new ArrayList<>();
         List<Member> members = new ArrayList<>();
         while (members.size() < kind.scheme().width()) {
-            Optional<Disk> disk = choice.next(kind, chosen, chosen.isEmpty() ? mayBegin : candidate -> true);
+            Predicate<Disk> mayJoin = chosen.isEmpty() ? allowed.and(mayBegin) : allowed;
+            Optional<Disk> disk = choice.next(kind, chosen, mayJoin.and(candidate -> room.isAmple(candidate, 0)))
+                    .or(() -> choice.next(kind, chosen, mayJoin));
             if (disk.isEmpty()) {
                 return Optional.empty();
             }

@@ -44,7 +44,7 @@ final class Obstacles {
                 .map(disk -> label(map, disk.node()) + ":" + disk.path()));
         if (!full.isEmpty()) {
             found.add("members cannot be filled on " + full
-                    + ", which is full or read-only: make room, or drain the node");
+                    + ", which is full or read-only: they move when another disk has room, so add a disk or make room");
         }
         return found;
     }
@@ -56,8 +56,19 @@ final class Obstacles {
         }
         if (standIns.waiting() > 0 && map.volumes().values().stream().noneMatch(volume -> takesCodes(map, volume))) {
             found.add("no coded volume has enough members to take the stand-ins: bring nodes back, or add some");
+        } else if (standIns.waiting() > 0
+                && map.volumes().values().stream()
+                        .filter(volume -> takesCodes(map, volume))
+                        .allMatch(volume -> hasFullMember(map, volume))) {
+            found.add("no coded volume has room for the stand-ins: add disks or make room");
         }
         return found;
+    }
+
+    private static boolean hasFullMember(ClusterMap map, Volume volume) {
+        return volume.members().stream()
+                .map(member -> map.disks().get(member.disk()))
+                .anyMatch(disk -> disk != null && disk.isFull());
     }
 
     private static boolean takesCodes(ClusterMap map, Volume volume) {
@@ -92,7 +103,7 @@ final class Obstacles {
 
     private static boolean isUsable(ClusterMap map, Disk disk) {
         Node node = map.nodes().get(disk.node());
-        return disk.state() == Disk.State.HEALTHY && node != null && node.state() == Node.State.UP && !node.draining();
+        return disk.hasRoom() && node != null && node.state() == Node.State.UP && !node.draining();
     }
 
     private static boolean holds(ClusterMap map, VolumeId id, Disk disk) {

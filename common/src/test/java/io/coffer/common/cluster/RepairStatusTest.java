@@ -59,15 +59,15 @@ class RepairStatusTest {
     }
 
     @Test
-    void aMemberThatMovesCountsWhileItsDiskBeforeIsRead() {
+    void aMemberThatMovesCountsWhileItsDiskBeforeIsReadButItsVolumeIsNotHealthy() {
         Member.Place before = place(Node.State.UP, Disk.State.HEALTHY);
         Member.Place now = place(Node.State.UP, Disk.State.HEALTHY);
-        volume(up(), up(), new Member(now.node(), now.disk(), 1, before, true));
-        assertThat(status()).isEqualTo(new RepairStatus(1, 1, 0, 0, 0, 1, 0));
+        volume(up(), new Member(now.node(), now.disk(), 1, before, true));
+        assertThat(status()).isEqualTo(new RepairStatus(1, 0, 1, 0, 0, 1, 0));
         disks.replaceAll(disk -> disk.id().equals(before.disk())
                 ? new Disk(disk.id(), disk.node(), disk.path(), Disk.State.FAILED, 100, 50)
                 : disk);
-        assertThat(status()).isEqualTo(new RepairStatus(1, 0, 1, 0, 0, 1, 0));
+        assertThat(status()).isEqualTo(new RepairStatus(1, 0, 0, 1, 0, 1, 0));
     }
 
     @Test

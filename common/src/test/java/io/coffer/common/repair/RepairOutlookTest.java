@@ -33,6 +33,9 @@ class RepairOutlookTest {
     private final Map<Integer, RepairReport> reports = new HashMap<>();
     private StandInBacklog standIns = StandInBacklog.NONE;
 
+    /** Whether the first disk is full. */
+    private boolean full;
+
     @Test
     void waitingMembersAreEstimatedAndTheSlowestNodeDecides() {
         volume(current(0), current(1), empty(2));
@@ -95,8 +98,10 @@ class RepairOutlookTest {
         standIns = new StandInBacklog(2, 100, 0);
         assertThat(outlook().state()).isEqualTo(State.RUNNING);
         assertThat(outlook().secondsLeft()).isEmpty();
+        full = true;
+        assertHeldUpBy("no coded volume has room");
         volumes.clear();
-        assertHeldUpBy("no coded volume");
+        assertHeldUpBy("no coded volume has enough members");
     }
 
     private void assertHeldUpBy(String obstacle) {
@@ -128,7 +133,8 @@ class RepairOutlookTest {
         nodes.forEach((number, state) -> {
             Member at = current(number);
             all.add(new Node(at.node(), Node.Role.DATASERVER, "n" + number, "s/r/" + number, "", "", state, false));
-            disks.add(new Disk(at.disk(), at.node(), "/d", Disk.State.HEALTHY, 9000, 6000));
+            Disk disk = new Disk(at.disk(), at.node(), "/d", Disk.State.HEALTHY, 9000, 6000);
+            disks.add(full && number == 0 ? disk.withReport(Disk.State.READ_ONLY, 9000, 0) : disk);
             if (state == Node.State.UP) {
                 statuses.add(new DiskStatus(at.disk(), "/d", Disk.State.HEALTHY, 9000, 6000, 3000, 1, "")
                         .withRepair(reports.getOrDefault(number, RepairReport.IDLE)));

@@ -163,6 +163,10 @@ public final class DiskHealth {
         return state.get().condition.compareTo(Condition.FULL) <= 0;
     }
 
+    public boolean isFull() {
+        return state.get().condition == Condition.FULL;
+    }
+
     public boolean isReadable() {
         return state.get().condition != Condition.FAILED;
     }

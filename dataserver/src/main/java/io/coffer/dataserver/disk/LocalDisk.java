@@ -351,8 +351,11 @@ public final class LocalDisk implements AutoCloseable {
         return space.last().totalBytes();
     }
 
-    /** What can still be written, reserve not counted. */
+    /** The bytes that can still be written, without the reserve. A full disk has none: it refuses writes into its open segments too. */
     public long freeBytes() {
+        if (health.isFull()) {
+            return 0;
+        }
         long outside = Math.max(0, space.last().usableBytes() - space.reserveBytes());
         return Math.min(totalBytes(), outside + table.freeBytes() + openSegments.unwrittenBytes());
     }

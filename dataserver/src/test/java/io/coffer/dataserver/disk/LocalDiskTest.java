@@ -62,6 +62,9 @@ final class LocalDiskTest {
         try (LocalDisk disk = started(new CrashableFileSystem(4096, diskMiB << 20), DiskOptions.DEFAULT)) {
             long promised = disk.freeBytes();
             assertThat((double) fill(disk, members) / promised).isGreaterThan(part);
+            assertThat(disk.freeBytes())
+                    .as("the rests of open segments take no writes")
+                    .isZero();
         }
     }
 

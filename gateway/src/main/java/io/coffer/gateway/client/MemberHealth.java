@@ -28,6 +28,7 @@ public final class MemberHealth {
     private final ConcurrentHashMap<NodeId, Long> nodes = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<NodeId, Long> slow = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<DiskId, Long> disks = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<DiskId, Long> fullDisks = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<DiskId, Long> slowDisks = new ConcurrentHashMap<>();
 
     public MemberHealth(Ticker ticker) {
@@ -38,7 +39,8 @@ public final class MemberHealth {
     public void failed(Member.Place place, ChunkError error) {
         switch (error) {
             case UNAVAILABLE -> avoid(nodes, place.node(), AVOIDED);
-            case DISK_FULL, READ_ONLY, DISK_FAILED, OVERLOADED -> avoid(disks, place.disk(), AVOIDED);
+            case DISK_FULL -> avoid(fullDisks, place.disk(), AVOIDED);
+            case READ_ONLY, DISK_FAILED, OVERLOADED -> avoid(disks, place.disk(), AVOIDED);
             case NOT_FOUND, CORRUPT, CHECKSUM_MISMATCH, STALE_EPOCH, EXISTS -> {
                 // It works.
             }
@@ -57,7 +59,12 @@ public final class MemberHealth {
     }
 
     public boolean avoidWrites(Member.Place place) {
-        return isAvoided(nodes, place.node()) || isAvoided(disks, place.disk());
+        return isAvoided(nodes, place.node()) || isAvoided(disks, place.disk()) || isFull(place);
+    }
+
+    /** Whether its disk has lately refused a write for lack of room. */
+    public boolean isFull(Member.Place place) {
+        return isAvoided(fullDisks, place.disk());
     }
 
     /** Whether nothing can be asked of it. A disk that takes no writes still deletes. */

@@ -17,6 +17,12 @@ record Destination(VolumeKind kind, @Nullable VolumeKind standIn) {
         return new Destination(kind, policy.standInFor(kind).orElse(null));
     }
 
+    /** Whether the stand-in tolerates fewer failures than the code, or may be spread over narrower domains. */
+    boolean hasWeakerStandIn() {
+        return standIn != null
+                && (standIn.scheme().losses() < kind.scheme().losses() || standIn.across() != kind.across());
+    }
+
     /** The better one first. */
     List<VolumeKind> kinds() {
         return standIn == null ? List.of(kind) : List.of(kind, standIn);

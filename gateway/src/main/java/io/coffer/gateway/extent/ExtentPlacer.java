@@ -117,7 +117,7 @@ public final class ExtentPlacer {
         List<VolumeKind> kinds = destination.kinds();
         while (refused.size() < MAX_VOLUMES_TRIED) {
             Optional<Volume> volume = chooseAny(refused.size() < MAX_CODED_TRIED ? kinds : kinds.reversed(), refused);
-            if (volume.isEmpty()) {
+            if (volume.isEmpty() || lowersProtection(destination, volume.get())) {
                 break;
             }
             Optional<ExtentWriter> opened;
@@ -139,12 +139,24 @@ public final class ExtentPlacer {
             throw last;
         }
         ClusterMap map = places.maps().get();
-        boolean isFull =
-                refused.isEmpty() && kinds.stream().anyMatch(kind -> VolumePlacement.isFull(map, kind.toString()));
+        boolean isFull = kinds.stream()
+                .anyMatch(kind -> refused.isEmpty() && VolumePlacement.isFull(map, kind.toString())
+                        || isFullEverywhere(map, kind));
         throw new ChunkException(
                 isFull ? ChunkError.DISK_FULL : ChunkError.UNAVAILABLE,
                 "no volume of policy " + destination.kind() + " takes writes"
                         + (isFull ? ": disks are full or read-only" : ""));
+    }
+
+    /** Whether a volume would keep the extent as a weaker stand-in, which cannot be coded until somebody makes room. */
+    private boolean lowersProtection(Destination destination, Volume volume) throws RequestException {
+        return volume.scheme() instanceof ProtectionScheme.Replicated
+                && destination.hasWeakerStandIn()
+                && isFullEverywhere(places.maps().get(), destination.kind());
+    }
+
+    private boolean isFullEverywhere(ClusterMap map, VolumeKind kind) {
+        return VolumePlacement.isFullEverywhere(map, kind.toString(), places.health()::isFull);
     }
 
     /** Opens an extent in one volume; empty if there is no memory for its parity now. */
@@ -157,24 +169,36 @@ public final class ExtentPlacer {
                 return Optional.empty();
             }
         }
-        Predicate<Member.Place> absent = place ->
-                !VolumePlacement.takesWrites(map, place) || places.health().avoidWrites(place);
-        return Optional.of(ExtentWriter.open(volume, extent, length, places, encoder, absent));
+        return Optional.of(ExtentWriter.open(volume, extent, length, places, encoder, map));
     }
 
     /** What this gateway found not to work is avoided; if that is everything, it is the one that was away. */
     private Optional<Volume> chooseAny(List<VolumeKind> kinds, Set<VolumeId> refused) throws RequestException {
         long turn = turns.getAndIncrement();
-        for (Predicate<Member.Place> avoided :
-                List.<Predicate<Member.Place>>of(places.health()::avoidWrites, place -> false)) {
-            for (VolumeKind kind : kinds) {
-                Optional<Volume> volume = choose(kind.toString(), among(refused), avoided, false, turn);
-                if (volume.isPresent()) {
-                    return volume;
-                }
+        Optional<Volume> volume =
+                chooseAny(kinds, among(refused).or(this::hasFullMember), places.health()::avoidWrites, turn);
+        return volume.isPresent() ? volume : chooseAny(kinds, among(refused), place -> false, turn);
+    }
+
+    private Optional<Volume> chooseAny(
+            List<VolumeKind> kinds, Predicate<Volume> refused, Predicate<Member.Place> avoided, long turn)
+            throws RequestException {
+        for (VolumeKind kind : kinds) {
+            Optional<Volume> volume = choose(kind.toString(), refused, avoided, false, turn);
+            if (volume.isPresent()) {
+                return volume;
             }
         }
         return Optional.empty();
+    }
+
+    private boolean hasFullMember(Volume volume) {
+        for (Member member : volume.members()) {
+            if (places.health().isFull(member.place())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The next volume of a kind all of whose members have everything and take writes. */

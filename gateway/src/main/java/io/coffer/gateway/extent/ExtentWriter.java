@@ -7,10 +7,12 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.remote.SharedBytes;
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
+import io.coffer.gateway.placement.VolumePlacement;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +23,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,7 +31,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes one extent to all members of a volume at once, as copies or as a code. A member that fails on the way is left out. Copies go on as
  * long as the write quorum holds. A code goes on as long as it can be read, because the caller can then read it and write it elsewhere; it
- * counts only with its write quorum. Used by one thread.
+ * counts only with its write quorum.
+ *
+ * <p>An extent does not count without a member whose disk is full or nearly so, because repair could not supply that chunk. It then goes on as
+ * long as it can be read, copies too. Used by one thread.
  */
 final class ExtentWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ExtentWriter.class);
@@ -53,6 +57,7 @@ final class ExtentWriter implements AutoCloseable {
     private final Volume volume;
     private final ExtentId extent;
     private final ChunkPlaces places;
+    private final ClusterMap map;
 
     /** Null for copies. */
     private final @Nullable StripeEncoder encoder;
@@ -71,9 +76,15 @@ final class ExtentWriter implements AutoCloseable {
 
     private @Nullable CommitTally tally;
     private @Nullable ChunkException firstFailure;
+
+    /** The failure of a member that lacks the room to catch up. */
+    private @Nullable ChunkException lastingFailure;
+
     private boolean stale;
 
-    private ExtentWriter(Volume volume, ExtentId extent, ChunkPlaces places, @Nullable StripeEncoder encoder) {
+    private ExtentWriter(
+            Volume volume, ExtentId extent, ChunkPlaces places, @Nullable StripeEncoder encoder, ClusterMap map) {
+        this.map = map;
         this.encoder = encoder;
         this.checksums = Stream.generate(BlockChecksums::new)
                 .limit(encoder == null ? 1 : volume.members().size())
@@ -93,8 +104,8 @@ final class ExtentWriter implements AutoCloseable {
      * Opens a chunk on every member.
      *
      * @param encoder for a coded volume, else null; it belongs to the writer from here on
-     * @param absent places that are known not to take writes now; a code leaves them out as far as its write quorum allows
-     * @throws ChunkException the first member's reason, if fewer than the write quorum opened; nothing is left behind
+     * @param map a code leaves out the members that are known not to take writes now, as far as its write quorum allows
+     * @throws ChunkException a member's reason, if the extent cannot count; nothing is left behind
      */
     static ExtentWriter open(
             Volume volume,
@@ -102,23 +113,34 @@ final class ExtentWriter implements AutoCloseable {
             long length,
             ChunkPlaces places,
             @Nullable StripeEncoder encoder,
-            Predicate<Member.Place> absent)
+            ClusterMap map)
             throws ChunkException {
-        ExtentWriter writer = new ExtentWriter(volume, extent, places, encoder);
+        ExtentWriter writer = new ExtentWriter(volume, extent, places, encoder, map);
         ProtectionScheme scheme = volume.scheme();
         long chunkLength = Math.ceilDiv(length, scheme.readQuorum());
         long absentees = encoder == null
                 ? 0
-                : volume.members().stream().map(Member::place).filter(absent).count();
+                : volume.members().stream()
+                        .map(Member::place)
+                        .filter(writer::isAbsent)
+                        .count();
         boolean leaveOut = absentees > 0 && scheme.width() - absentees >= scheme.writeQuorum();
         for (int index = 0; index < scheme.width(); index++) {
             Member.Place place = volume.members().get(index).place();
-            if (!leaveOut || !absent.test(place)) {
+            if (!leaveOut || !writer.isAbsent(place)) {
                 writer.create(index, new ChunkDescriptor(writer.address(index), scheme, chunkLength, length));
             }
         }
-        writer.require(scheme.writeQuorum());
+        writer.requireQuorum();
         return writer;
+    }
+
+    private boolean isAbsent(Member.Place place) {
+        return (!VolumePlacement.takesWrites(map, place) || places.health().avoidWrites(place)) && canCatchUp(place);
+    }
+
+    private boolean canCatchUp(Member.Place place) {
+        return !map.isNearlyFull(place.disk()) && !places.health().isFull(place);
     }
 
     private void create(int index, ChunkDescriptor chunk) {
@@ -156,7 +178,9 @@ final class ExtentWriter implements AutoCloseable {
     }
 
     private int toGoOn() {
-        return encoder == null ? volume.scheme().writeQuorum() : volume.scheme().readQuorum();
+        return encoder == null && lastingFailure == null
+                ? volume.scheme().writeQuorum()
+                : volume.scheme().readQuorum();
     }
 
     private void noticeRefusals() {
@@ -193,7 +217,10 @@ final class ExtentWriter implements AutoCloseable {
         checksums.get(index).update(bytes.duplicate());
         long begun = System.nanoTime();
         append(index, writer -> writer.write(bytes));
-        if (laggards.waited(index, System.nanoTime() - begun) && writers.get(index) != null && alive() > toGoOn()) {
+        if (laggards.waited(index, System.nanoTime() - begun)
+                && writers.get(index) != null
+                && alive() > toGoOn()
+                && canCatchUp(volume.members().get(index).place())) {
             fail(index, new ChunkException(ChunkError.OVERLOADED, "it holds up the other members"));
         }
     }
@@ -232,7 +259,7 @@ final class ExtentWriter implements AutoCloseable {
         }
     }
 
-    /** Waits until every member answered, but not long for the last when the write quorum has. Throws if fewer than that made it. */
+    /** Waits until every member answered, but not long for the last when the write quorum has. Throws if the extent does not count. */
     void await() throws ChunkException {
         CommitTally counting = tally;
         if (counting == null) {
@@ -240,8 +267,8 @@ final class ExtentWriter implements AutoCloseable {
         }
         try {
             if (encoder == null) {
-                counting.await(volume.scheme().writeQuorum(), COMMIT_TIMEOUT);
-                counting.awaitRest(volume.scheme().writeQuorum(), GRACE);
+                counting.await(toGoOn(), COMMIT_TIMEOUT);
+                counting.awaitRest(toGoOn(), GRACE);
             } else {
                 awaitCode(counting);
             }
@@ -255,7 +282,7 @@ final class ExtentWriter implements AutoCloseable {
                 settle(index, commit);
             }
         }
-        require(volume.scheme().writeQuorum());
+        requireQuorum();
     }
 
     /** Once it can be read, a code need not wait long for its quorum: it can be written elsewhere. Where all are slow, all get more time. */
@@ -269,14 +296,14 @@ final class ExtentWriter implements AutoCloseable {
                 Duration.ofNanos(Math.clamp(twice, CODED_GRACE.toNanos(), GRACE.toNanos())));
     }
 
-    /** Whether enough members are left for the extent to count. */
+    /** Whether the extent counts with the members that are left. */
     boolean hasQuorum() {
-        return alive() >= volume.scheme().writeQuorum();
+        return lastingFailure == null && alive() >= volume.scheme().writeQuorum();
     }
 
-    /** After {@link #await}, however it ended: whether it is a code of which enough chunks are durable to read it. */
-    boolean isReadableCode() {
-        return encoder != null
+    /** After {@link #await}, however it ended: whether it has gone on to be read back, and enough chunks are durable for that. */
+    boolean canBeReadBack() {
+        return (encoder != null || lastingFailure != null)
                 && commits.stream()
                                 .filter(commit -> commit != null && commit.state() == Future.State.SUCCESS)
                                 .count()
@@ -377,8 +404,12 @@ final class ExtentWriter implements AutoCloseable {
         if (writer != null) {
             writer.close();
         }
+        Member.Place place = volume.members().get(index).place();
         if (!Thread.currentThread().isInterrupted()) {
-            places.health().failed(volume.members().get(index).place(), cause.error());
+            places.health().failed(place, cause.error());
+        }
+        if (cause.error() == ChunkError.DISK_FULL || lastingFailure == null && !canCatchUp(place)) {
+            lastingFailure = cause;
         }
         stale |= cause.error() == ChunkError.STALE_EPOCH;
         if (firstFailure == null) {
@@ -397,9 +428,20 @@ final class ExtentWriter implements AutoCloseable {
 
     private void require(int members) throws ChunkException {
         if (alive() < members) {
-            close();
-            throw firstFailure != null ? firstFailure : new ChunkException(ChunkError.UNAVAILABLE, "too few members");
+            throw giveUp();
         }
+    }
+
+    private void requireQuorum() throws ChunkException {
+        if (!hasQuorum()) {
+            throw giveUp();
+        }
+    }
+
+    private ChunkException giveUp() {
+        close();
+        ChunkException reason = lastingFailure != null ? lastingFailure : firstFailure;
+        return reason != null ? reason : new ChunkException(ChunkError.UNAVAILABLE, "too few members");
     }
 
     private static ChunkException asChunkException(@Nullable Throwable cause) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * One extent on its way. While all its bytes so far are still here, an extent that a member misses is written again to another volume, if
  * there is one whose members all take it; after that it goes on without the member, and the extent counts once the cluster map says that
  * the member is behind. A code that loses its write quorum later than that is finished on the members that are left, read back from them, and
- * written elsewhere. Used by one thread.
+ * written elsewhere. So is any extent that a member misses for lack of room. Used by one thread.
  */
 public final class PlacedExtent implements AutoCloseable {
     private final ExtentPlacer placer;
@@ -173,7 +173,7 @@ public final class PlacedExtent implements AutoCloseable {
                         ChunkError.STALE_EPOCH, "volume " + writer.volume().id() + " got other members");
                 placer.refreshMap();
             }
-            if (readable == null && kept == null && writer.isReadableCode()) {
+            if (readable == null && kept == null && writer.canBeReadBack()) {
                 readable = writer;
             }
             move(failure);

@@ -35,11 +35,11 @@ public final class VolumePlacement {
     /**
      * The open volumes of a policy, as far as the map says.
      *
-     * @param staying all members take writes, and none is on a node that drains
-     * @param leaving all members take writes, and some are on a node that drains
-     * @param withQuorum enough members take writes; this includes the other two
+     * @param preferred all members take writes, and none is on a node that drains or on a nearly full disk
+     * @param spared the other volumes whose members all take writes
+     * @param withQuorum enough members take writes, and the others can catch up; this includes the other two
      */
-    private record Candidates(VolumeRotation staying, VolumeRotation leaving, VolumeRotation withQuorum) {}
+    private record Candidates(VolumeRotation preferred, VolumeRotation spared, VolumeRotation withQuorum) {}
 
     public VolumePlacement(ClusterMap map) {
         this.map = map;
@@ -52,8 +52,8 @@ public final class VolumePlacement {
     }
 
     /**
-     * An open volume of the policy: one whose members all take writes and stay, else one whose members all take writes, else one that
-     * still has its write quorum.
+     * An open volume of the policy: one whose members all take writes, stay and have room, else one whose members all take writes, else
+     * one that still has its write quorum. A member on a nearly full disk is never left out, because it could not catch up.
      *
      * @param turn rises with every extent
      * @return empty if no volume has enough members that take writes
@@ -63,9 +63,9 @@ public final class VolumePlacement {
         Predicate<Volume> isWhole =
                 volume -> fits(volume, request, volume.scheme().width());
         Optional<Volume> whole = candidates
-                .staying()
+                .preferred()
                 .next(turn, nowMillis, isWhole)
-                .or(() -> candidates.leaving().next(turn, nowMillis, isWhole));
+                .or(() -> candidates.spared().next(turn, nowMillis, isWhole));
         if (whole.isPresent() || request.wholeOnly()) {
             return whole;
         }
@@ -82,8 +82,8 @@ public final class VolumePlacement {
     }
 
     private Candidates candidates(String policy) {
-        List<Volume> staying = new ArrayList<>();
-        List<Volume> leaving = new ArrayList<>();
+        List<Volume> preferred = new ArrayList<>();
+        List<Volume> spared = new ArrayList<>();
         List<Volume> withQuorum = new ArrayList<>();
         for (Volume volume : map.volumes().values()) {
             if (volume.state() != Volume.State.OPEN || !volume.policy().equals(policy) || !isInItsSites(map, volume)) {
@@ -91,13 +91,14 @@ public final class VolumePlacement {
             }
             int writable = writableMembers(map, volume, place -> false);
             if (writable == volume.scheme().width()) {
-                (isDraining(map, volume) ? leaving : staying).add(volume);
+                (isSpared(map, volume) ? spared : preferred).add(volume);
             }
             if (writable >= volume.scheme().writeQuorum()) {
                 withQuorum.add(volume);
             }
         }
-        return new Candidates(new VolumeRotation(staying), new VolumeRotation(leaving), new VolumeRotation(withQuorum));
+        return new Candidates(
+                new VolumeRotation(preferred), new VolumeRotation(spared), new VolumeRotation(withQuorum));
     }
 
     /** It isn't while a member's node has a location in another site. */
@@ -120,17 +121,38 @@ public final class VolumePlacement {
                                 >= volume.scheme().writeQuorum());
     }
 
+    /**
+     * Whether a policy has open volumes and each of them has a member on a full disk.
+     *
+     * @param refusing members that are known to be full, whatever the map says
+     */
+    public static boolean isFullEverywhere(ClusterMap map, String policy, Predicate<Member.Place> refusing) {
+        Predicate<Member> isFull = member -> {
+            Disk disk = map.disks().get(member.disk());
+            return disk != null && disk.isFull() || refusing.test(member.place());
+        };
+        List<Volume> open = map.volumes().values().stream()
+                .filter(volume ->
+                        volume.state() == Volume.State.OPEN && volume.policy().equals(policy))
+                .toList();
+        return !open.isEmpty()
+                && open.stream().allMatch(volume -> volume.members().stream().anyMatch(isFull));
+    }
+
     private static boolean isThere(ClusterMap map, Member member) {
         Node node = map.nodes().get(member.node());
         Disk disk = map.disks().get(member.disk());
         return node != null && node.state() == Node.State.UP && disk != null && disk.state() != Disk.State.FAILED;
     }
 
+    /** Returns 0 if one of the other members is on a nearly full disk. */
     private static int writableMembers(ClusterMap map, Volume volume, Predicate<Member.Place> avoided) {
         int writable = 0;
         for (Member member : volume.members()) {
             if (takesWrites(map, member.place()) && !avoided.test(member.place())) {
                 writable++;
+            } else if (map.isNearlyFull(member.disk())) {
+                return 0;
             }
         }
         return writable;
@@ -143,10 +165,10 @@ public final class VolumePlacement {
         return node != null && node.state() == Node.State.UP && disk != null && disk.state() == Disk.State.HEALTHY;
     }
 
-    private static boolean isDraining(ClusterMap map, Volume volume) {
+    private static boolean isSpared(ClusterMap map, Volume volume) {
         for (Member member : volume.members()) {
             Node node = map.nodes().get(member.node());
-            if (node != null && node.draining()) {
+            if (node != null && node.draining() || map.isNearlyFull(member.disk())) {
                 return true;
             }
         }

@@ -31,6 +31,7 @@ import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.gateway.client.DegradedWrites;
+import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.extent.StandInCoder;
 import io.coffer.gateway.object.MemoryChunkStore.Fault;
@@ -46,12 +47,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Objects in volumes of {@code ec-4+2} on six nodes, with volumes of three copies beside them. */
@@ -258,6 +261,48 @@ class CodedDataTest extends ObjectDataFixture {
         assertThat(slices.getFirst().standsInFor()).isEqualTo(CODED);
         assertThat(store.chunks()).as("nothing stays in the coded volume").isEqualTo(3);
         assertReads(slices, bytes);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CREATE", "FULL_AT_COMMIT"})
+    void aCodeIsNeverWrittenWithoutAMemberThatIsFull(Fault fault) throws Exception {
+        byte[] bytes = bytes(3 * ROW);
+        fail(fault, 0);
+        for (int writes = 1; writes <= 2; writes++) {
+            List<ExtentSlice> slices = write(bytes);
+            assertThat(slices.getFirst().standsInFor()).isEqualTo(CODED);
+            assertThat(store.chunks()).isEqualTo(3 * writes);
+            assertReads(slices, bytes);
+        }
+        fail(fault, 3);
+        assertRefusedAsFull(() -> write(bytes));
+    }
+
+    @Test
+    void copiesThatTolerateFewerFailuresDoNotStandInForLackOfRoom() throws Exception {
+        List<Member> seven = new ArrayList<>(members);
+        seven.add(new Member(members.getFirst().node(), new DiskId(new UUID(2, 6))));
+        group.given()
+                .disk(new Disk(seven.getLast().disk(), seven.getLast().node(), "/e", Disk.State.READ_ONLY, 1 << 30, 0));
+        add(3, VolumeKind.parse("ec-2+5"), seven);
+        add(4, VolumeKind.parse("replica-5"), members.subList(0, 5));
+        ObjectWriter wide = new ObjectWriter(
+                places,
+                reader,
+                new DegradedWrites(metadata),
+                InstantSource.system(),
+                () -> random,
+                new ObjectWriter.Settings(0, 4 * ROW, "ec-2+5"));
+
+        assertRefusedAsFull(() -> wide.write(bucket(), "k", body(bytes(ROW), 70_001), piece -> {}));
+    }
+
+    private void assertRefusedAsFull(ThrowingCallable write) {
+        assertThatThrownBy(write)
+                .isInstanceOfSatisfying(
+                        RequestException.class,
+                        e -> assertThat(e.error()).isEqualTo(RequestError.INSUFFICIENT_STORAGE));
+        assertThat(group.calls(MarkBehind.class)).isEmpty();
     }
 
     @Test

@@ -33,6 +33,8 @@ final class MemoryChunkStore implements ChunkStore {
         CREATE,
         /** The refusal of a new chunk is on its way: only who waits for the opening or the commit hears of it. */
         REFUSES_LATE,
+        /** The disk is full, and says so only when the chunk is committed. */
+        FULL_AT_COMMIT,
         WRITE,
         COMMIT,
         COMMIT_STALE,
@@ -133,6 +135,7 @@ final class MemoryChunkStore implements ChunkStore {
                 }
                 try {
                     failIf(address.disk(), Fault.COMMIT, ChunkError.DISK_FAILED);
+                    failIf(address.disk(), Fault.FULL_AT_COMMIT, ChunkError.DISK_FULL);
                     failIf(address.disk(), Fault.REFUSES_LATE, ChunkError.UNAVAILABLE);
                     failIf(address.disk(), Fault.COMMIT_STALE, ChunkError.STALE_EPOCH);
                     failIf(address.disk(), Fault.UNAVAILABLE, ChunkError.UNAVAILABLE);

@@ -22,6 +22,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.MissedWrite;
+import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand.MarkBehind;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -56,6 +57,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What writers and readers do when one of several nodes fails, hangs or has moved. */
 class SeveralNodesTest {
@@ -233,6 +236,40 @@ class SeveralNodesTest {
                 .containsExactly(new MissedWrite(
                         only.id(), 1, 1, slices.getFirst().extent().birthMillis()));
         assertRead(slices, bytes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CREATE, 700000", "FULL_AT_COMMIT, 700000", "FULL_AT_COMMIT, 2000000"})
+    void anExtentNeverCountsWithoutAMemberThatIsFull(MemoryChunkStore.Fault fault, int length) {
+        fault(volume(), 1, fault);
+        assertThatThrownBy(() -> write(bytes(length), () -> {}))
+                .isInstanceOfSatisfying(
+                        RequestException.class,
+                        e -> assertThat(e.error()).isEqualTo(RequestError.INSUFFICIENT_STORAGE));
+        assertThat(behind()).isEmpty();
+        assertThat(store.chunks()).isZero();
+    }
+
+    @Test
+    void aLongExtentThatFindsADiskFullIsReadBackAndWrittenElsewhere() throws Exception {
+        fault(volume(), 1, MemoryChunkStore.Fault.FULL_AT_COMMIT);
+        Volume roomy = volume();
+        byte[] bytes = bytes(2 * EXTENT_LIMIT);
+        List<ExtentSlice> slices = write(bytes, () -> {});
+        assertThat(slices).extracting(ExtentSlice::volume).containsExactly(roomy.id(), roomy.id());
+        assertThat(behind()).isEmpty();
+        assertThat(store.chunks()).isEqualTo(6);
+        assertRead(slices, bytes);
+    }
+
+    @Test
+    void anExtentDoesNotCountWithoutAMemberThatHasNoRoomToCatchUp() {
+        Volume only = volume();
+        group.tell(new NodeCommand.ReportDisk(only.members().get(1).disk(), Disk.State.HEALTHY, 1 << 30, 1 << 20, 1));
+        assertThatThrownBy(() -> write(bytes(SHORT), () -> fault(only, 1, MemoryChunkStore.Fault.UNAVAILABLE)))
+                .isInstanceOfSatisfying(
+                        RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
+        assertThat(behind()).isEmpty();
     }
 
     @Test

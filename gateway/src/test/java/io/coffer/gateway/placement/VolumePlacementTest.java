@@ -164,6 +164,41 @@ class VolumePlacementTest {
     }
 
     @Test
+    void aMemberIsLeftOutOnlyIfItsDiskHasRoomToCatchUp() {
+        disk(0, Disk.State.HEALTHY);
+        disk(1, Disk.State.HEALTHY);
+        disk(2, Disk.State.READ_ONLY);
+        Volume volume = volume("p", Volume.State.OPEN, 0, 1, 2);
+        assertThat(choose(0, 0)).as("mounted read-only").contains(volume);
+        report(2, Disk.State.READ_ONLY, 0);
+        assertThat(choose(0, 0)).isEmpty();
+        assertThat(VolumePlacement.isFull(map(), "p")).isTrue();
+        report(2, Disk.State.HEALTHY, 1);
+        assertThat(choose(0, 0)).contains(volume);
+        avoided.add(volume.members().getLast().place());
+        assertThat(choose(0, 0)).isEmpty();
+        report(2, Disk.State.FAILED, 0);
+        assertThat(choose(0, 0)).contains(volume);
+    }
+
+    @Test
+    void aNearlyFullDiskGetsExtentsOnlyWhenNoOtherTakesThem() {
+        disk(0, Disk.State.HEALTHY);
+        disk(1, Disk.State.HEALTHY);
+        Volume tight = volume("p", Volume.State.OPEN, 0);
+        Volume roomy = volume("p", Volume.State.OPEN, 1);
+        report(0, Disk.State.HEALTHY, 1);
+        assertThat(choose(0, 0)).contains(roomy);
+        assertThat(choose(1, 0)).contains(roomy);
+        refused.add(roomy);
+        assertThat(choose(0, 0)).contains(tight);
+    }
+
+    private void report(int disk, Disk.State state, long freeBytes) {
+        disks.set(disk, disks.get(disk).withReport(state, 100, freeBytes));
+    }
+
+    @Test
     void fullDisksAreToldFromMissingOnes() {
         disk(0, Disk.State.HEALTHY);
         disk(1, Disk.State.READ_ONLY);

@@ -3,8 +3,10 @@ package io.coffer.metaserver.background;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.placement.DiskChoice;
@@ -54,6 +56,11 @@ final class Invariants {
         for (Ledger.Extent extent : cluster.ledger.extents()) {
             check(extent, map.volumes().get(extent.slice().volume()));
         }
+        if (RepairStatus.of(map).isWhole()) {
+            for (Ledger.Extent extent : cluster.ledger.extents()) {
+                checkFullProtection(extent, map.volumes().get(extent.slice().volume()));
+            }
+        }
         sawNodeGivenUp |=
                 map.nodes().values().stream().anyMatch(node -> node.state() == Node.State.LOST && node.draining());
         for (Volume volume : map.volumes().values()) {
@@ -74,6 +81,11 @@ final class Invariants {
             }
             slots += isIntact(member.previous(), extent, index) ? 1 : 0;
             SimulatedChunks.Content disk = cluster.content(member.place());
+            if (disk != null && disk.refused.contains(extent.key(index))) {
+                throw failure(
+                        "extent %s counts, although member %d had no room for it: %s",
+                        extent.slice().extent(), index, describe(volume));
+            }
             boolean isOwed = member.isCurrent() || extent.slice().extent().birthMillis() < member.behindSinceMillis();
             if (isOwed && disk != null && !disk.setBackUnnoticed && !disk.chunks.containsKey(extent.key(index))) {
                 throw failure(
@@ -85,6 +97,46 @@ final class Invariants {
             throw failure(
                     "only %d chunks are left of extent %s in %s",
                     slots, extent.slice().extent(), describe(volume));
+        }
+    }
+
+    /** While the status says healthy, an extent survives the loss of as many disks as its policy tolerates, whichever they are. */
+    private void checkFullProtection(Ledger.Extent extent, Volume volume) {
+        Set<DiskId> holders = new HashSet<>();
+        for (int index = 0; index < volume.members().size(); index++) {
+            Member member = volume.members().get(index);
+            Member.Place previous = member.previous();
+            if (seemsToHave(member.place(), extent.key(index))) {
+                holders.add(member.disk());
+            } else if (previous != null && seemsToHave(previous, extent.key(index))) {
+                holders.add(previous.disk());
+            }
+        }
+        int losses =
+                cluster.policy.kindFor(extent.slice().extentLength()).scheme().losses();
+        if (holders.size() - losses < volume.scheme().readQuorum()) {
+            throw failure(
+                    "the status says healthy, and extent %s does not survive the loss of %d disks: %s",
+                    extent.slice().extent(), losses, describe(volume));
+        }
+    }
+
+    /** Whether a place has a chunk, or has lost it in a way that the cluster map cannot show yet. */
+    private boolean seemsToHave(Member.Place place, SimulatedChunks.Key key) {
+        SimulatedChunks.Content disk = cluster.content(place);
+        return disk == null || disk.setBackUnnoticed || disk.chunks.containsKey(key);
+    }
+
+    /** Checks an object that was written while nothing was wrong but a lack of room: only a lost disk may lack one of its chunks. */
+    void checkWrittenInFull(String key) {
+        for (Ledger.Extent extent : cluster.ledger.extents(key)) {
+            Volume volume = cluster.metadata.map().volumes().get(extent.slice().volume());
+            for (int index = 0; index < volume.members().size(); index++) {
+                if (!seemsToHave(volume.members().get(index).place(), extent.key(index))) {
+                    throw failure(
+                            "%s was written without member %d during a shortage: %s", key, index, describe(volume));
+                }
+            }
         }
     }
 
@@ -137,17 +189,28 @@ final class Invariants {
         return true;
     }
 
-    /** Says what is not yet as it should be once the troubles are over; null if all is well. */
+    /** Names a member that is behind or gone, in one of some volumes; null if there is none. */
     @Nullable
-    String firstLack() {
+    String firstUnsettledMember(Predicate<Volume> among) {
         ClusterMap map = cluster.metadata.map();
-        for (Volume volume : map.volumes().values()) {
+        for (Volume volume : map.volumes().values().stream().filter(among).toList()) {
             for (Member member : volume.members()) {
                 if (!member.isCurrent() || cluster.content(member.place()) == null || DiskChoice.isGone(map, member)) {
                     return member + " is not whole in " + describe(volume);
                 }
             }
         }
+        return null;
+    }
+
+    /** Says what is not yet as it should be once the troubles are over; null if all is well. */
+    @Nullable
+    String firstLack() {
+        String unsettled = firstUnsettledMember(volume -> true);
+        if (unsettled != null) {
+            return unsettled;
+        }
+        ClusterMap map = cluster.metadata.map();
         for (Ledger.Extent extent : cluster.ledger.extents()) {
             Volume volume = map.volumes().get(extent.slice().volume());
             for (int index = 0; index < volume.members().size(); index++) {

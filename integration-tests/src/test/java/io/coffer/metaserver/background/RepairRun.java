@@ -1,11 +1,13 @@
 package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.Volume;
 import io.coffer.common.erasure.Striping;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ final class RepairRun implements AutoCloseable {
 
     private final Random random;
     private final Losses losses;
+    private final Shortages shortages;
 
     /** Of a thousand events, how many are troubles. Some faults need many of them, and others need time between them. */
     private int troubles;
@@ -47,12 +50,14 @@ final class RepairRun implements AutoCloseable {
                 new SimulatedGateway(cluster, 8 << 20));
         invariants = new Invariants(cluster);
         losses = new Losses(cluster, gateways);
+        shortages = new Shortages(cluster);
         calm();
     }
 
     void live() {
         for (int phase = 0; phase < PHASES; phase++) {
             troubles = 30 << random.nextInt(4);
+            shortages.begin();
             network.chaos = true;
             for (int event = 0; event < EVENTS; event++) {
                 pauses = 0;
@@ -60,6 +65,10 @@ final class RepairRun implements AutoCloseable {
                 event();
             }
             network.chaos = false;
+            writeDuringShortage();
+            if (phase == PHASES - 1) {
+                outgrowShortage();
+            }
             if (!calm()) {
                 return;
             }
@@ -125,7 +134,10 @@ final class RepairRun implements AutoCloseable {
     private void upkeep(SimulatedNode node) {
         switch (random.nextInt(28)) {
             case 0 -> cluster.nodes.forEach(any -> any.frozen = false);
-            case 1 -> heal(node);
+            case 1 -> {
+                heal(node);
+                node.disks.forEach(disk -> disk.full = false);
+            }
             case 2, 3, 4, 5 -> node.start();
             case 6, 7 -> cluster.watchNodes();
             case 8 -> cluster.reportDisks();
@@ -148,7 +160,6 @@ final class RepairRun implements AutoCloseable {
     private void heal(SimulatedNode node) {
         cluster.nodes.forEach(any -> any.cutOff = false);
         gateways.forEach(gateway -> gateway.cutOff = false);
-        node.disks.forEach(disk -> disk.full = false);
         cluster.drain(node, false);
     }
 
@@ -214,6 +225,41 @@ final class RepairRun implements AutoCloseable {
         cluster.watchNodes();
     }
 
+    private void endAllButShortage() {
+        for (SimulatedNode node : cluster.nodes) {
+            node.frozen = false;
+            heal(node);
+            node.finishCommits();
+        }
+    }
+
+    /** While only room is lacking, an object is either refused or written with all its chunks. */
+    private void writeDuringShortage() {
+        endAllButShortage();
+        repairRound();
+        // A gateway avoids for a while what has failed it.
+        network.time.advance(Duration.ofSeconds(20));
+        List<String> before = cluster.ledger.keys();
+        gateways.forEach(gateway -> gateway.write(1 + random.nextInt(5000)));
+        cluster.ledger.keys().stream().filter(key -> !before.contains(key)).forEach(invariants::checkWrittenInFull);
+        invariants.check();
+    }
+
+    /**
+     * Added disks are enough for every member to catch up, although the full ones stay full. Only where three members of a volume are moving at
+     * once, none of them may be able to give up its chunks.
+     */
+    private void outgrowShortage() {
+        Predicate<Volume> canMove = volume -> volume.members().stream()
+                        .filter(member -> member.previous() != null)
+                        .count()
+                < 3;
+        repairUntil(() -> invariants.firstUnsettledMember(canMove), () -> {
+            shortages.addDisks();
+            repairRound();
+        });
+    }
+
     /** Ends all troubles. Everything must then be readable, and become whole and coded. Returns false where {@link #mend} does. */
     boolean calm() {
         boolean isWhole = mend();
@@ -235,12 +281,13 @@ final class RepairRun implements AutoCloseable {
 
     /** Ends all troubles and waits until every volume is whole. Returns false if one never can be. */
     boolean mend() {
-        for (SimulatedNode node : cluster.nodes) {
-            node.frozen = false;
-            heal(node);
-            node.finishCommits();
-        }
-        String lack = until(invariants::firstLack, this::repairRound);
+        endAllButShortage();
+        shortages.end();
+        return repairUntil(invariants::firstLack, this::repairRound);
+    }
+
+    private boolean repairUntil(Supplier<@Nullable String> obstacle, Runnable round) {
+        String lack = until(obstacle, round);
         if (lack != null && invariants.hasUnprovableVolume()) {
             network.tally.saw(Tally.Seen.STAYED_BEHIND);
             return false;
@@ -248,9 +295,9 @@ final class RepairRun implements AutoCloseable {
         if (lack != null && (invariants.hasTwoLosses() || invariants.hasDamagedOrphan())) {
             network.tally.saw(Tally.Seen.WAITED_FOR_ORPHANS);
             network.time.advance(Duration.ofHours(27));
-            lack = until(invariants::firstLack, () -> {
+            lack = until(obstacle, () -> {
                 tidyRound();
-                repairRound();
+                round.run();
             });
         }
         requireNone(lack);

@@ -20,9 +20,11 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -44,23 +46,41 @@ final class SimulatedChunks implements OwnChunks {
     @SuppressWarnings("StaticAssignmentOfThrowable")
     private static final ChunkException NO_DISK = new ChunkException(ChunkError.DISK_FAILED, "the disk isn't here");
 
+    @SuppressWarnings("StaticAssignmentOfThrowable")
+    private static final ChunkException NO_ROOM = new ChunkException(ChunkError.DISK_FULL, "the disk is full");
+
     /** What is on a disk. */
     static final class Content {
         final DiskId id;
         final TreeMap<Key, Stored> chunks = new TreeMap<>();
         final Map<VolumeId, Long> epochs = new HashMap<>();
+        final long size;
+
+        /** The chunks of gateways that it has refused for lack of room. */
+        final Set<Key> refused = new HashSet<>();
+
         long sequence;
+
+        /** The bytes of chunks that it can hold; less than its size during a shortage. */
+        long capacity;
+
+        /** Whether other files have filled it. */
         boolean full;
+
+        /** The length of the last chunk that did not fit. As a real disk does, it refuses all chunks until it has that room. */
+        private long wantedBytes;
 
         /** Whether it is an old image of itself, which its node has not yet registered. */
         boolean setBackUnnoticed;
 
-        Content(DiskId id) {
+        Content(DiskId id, long size) {
             this.id = id;
+            this.size = size;
+            this.capacity = size;
         }
 
         Content copy() {
-            Content copy = new Content(id);
+            Content copy = new Content(id, size);
             chunks.forEach((key, stored) -> copy.chunks.put(key, stored.copy()));
             copy.epochs.putAll(epochs);
             copy.sequence = sequence;
@@ -75,13 +95,29 @@ final class SimulatedChunks implements OwnChunks {
                                     stored.damaged && stored.address().volume().equals(volume));
         }
 
-        DiskStatus status() {
-            long liveBytes = 0;
+        long usedBytes() {
+            long used = 0;
             for (Stored stored : chunks.values()) {
-                liveBytes += stored.bytes.length;
+                used += stored.bytes.length;
             }
-            Disk.State state = full ? Disk.State.READ_ONLY : Disk.State.HEALTHY;
-            return new DiskStatus(id, "/" + id, state, 1000, full ? 0 : 900, liveBytes, sequence, "");
+            return used;
+        }
+
+        boolean isFull() {
+            return full || capacity - usedBytes() < wantedBytes;
+        }
+
+        boolean admit(long length) {
+            if (!isFull() && capacity - usedBytes() < length) {
+                wantedBytes = length;
+            }
+            return !isFull();
+        }
+
+        DiskStatus status() {
+            long used = usedBytes();
+            Disk.State state = isFull() ? Disk.State.READ_ONLY : Disk.State.HEALTHY;
+            return new DiskStatus(id, "/" + id, state, capacity, isFull() ? 0 : capacity - used, used, sequence, "");
         }
     }
 
@@ -182,7 +218,13 @@ final class SimulatedChunks implements OwnChunks {
 
     @Override
     public ChunkWriter create(ChunkDescriptor descriptor) throws ChunkException {
-        if (diskWithRoom(descriptor).chunks.containsKey(Key.of(descriptor.address()))) {
+        Content disk = diskOf(descriptor.address());
+        if (!disk.admit(descriptor.length())) {
+            disk.refused.add(Key.of(descriptor.address()));
+            network.tally.saw(Tally.Seen.WRITE_MET_FULL_DISK);
+            throw NO_ROOM;
+        }
+        if (disk.chunks.containsKey(Key.of(descriptor.address()))) {
             throw new ChunkException(ChunkError.EXISTS, "exists");
         }
         return new Writer(descriptor, true);
@@ -190,16 +232,11 @@ final class SimulatedChunks implements OwnChunks {
 
     @Override
     public ChunkWriter replace(ChunkDescriptor descriptor) throws ChunkException {
-        diskWithRoom(descriptor);
-        return new Writer(descriptor, false);
-    }
-
-    private Content diskWithRoom(ChunkDescriptor chunk) throws ChunkException {
-        Content disk = diskOf(chunk.address());
-        if (disk.full) {
-            throw new ChunkException(ChunkError.DISK_FULL, "the disk is full");
+        if (!diskOf(descriptor.address()).admit(descriptor.length())) {
+            network.tally.saw(Tally.Seen.REPAIR_MET_FULL_DISK);
+            throw NO_ROOM;
         }
-        return disk;
+        return new Writer(descriptor, false);
     }
 
     private final class Writer implements ChunkWriter {

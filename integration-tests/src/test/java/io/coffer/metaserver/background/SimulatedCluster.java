@@ -47,6 +47,8 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     /** Of each kind, in runs that keep to few volumes so that writes and repairs meet often. */
     private static final int FEW_VOLUMES = 3;
 
+    private static final long SMALLEST_DISK_BYTES = 1L << 30;
+
     final Random random;
     final SimulatedNetwork network;
     final ProtectionPolicy policy;
@@ -91,7 +93,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
         orphanNotes = new OrphanNotes(calls);
         reporter = new DiskReporter(calls, this::statuses, groups, orphanNotes, time);
         keeper = new VolumeKeeper(calls, groups, () -> List.of(policy.name()), false);
-        replacer = new MemberReplacer(calls, groups);
+        replacer = new MemberReplacer(calls, groups, time);
         reclaimer = new Reclaimer(
                 calls,
                 chunks,
@@ -135,8 +137,13 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
         nodesById.put(node.self.id(), node);
     }
 
+    /** A disk of one of three sizes, none of which a run fills without a shortage. */
     SimulatedChunks.Content newDisk() {
-        return new SimulatedChunks.Content(new DiskId(new UUID(2, ++diskNumber)));
+        return newDisk(SMALLEST_DISK_BYTES << random.nextInt(3));
+    }
+
+    SimulatedChunks.Content newDisk(long size) {
+        return new SimulatedChunks.Content(new DiskId(new UUID(2, ++diskNumber)), size);
     }
 
     SimulatedNode node(NodeId id) {

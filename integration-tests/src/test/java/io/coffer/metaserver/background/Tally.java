@@ -18,6 +18,8 @@ final class Tally {
         OLD_IMAGE,
         CHUNK_DAMAGED,
         SECOND_LOSS,
+        WRITE_MET_FULL_DISK,
+        REPAIR_MET_FULL_DISK,
         MONTH_AWAY,
         /** A volume became whole only after the orphans were collected. This is rare, and need not happen. */
         WAITED_FOR_ORPHANS,

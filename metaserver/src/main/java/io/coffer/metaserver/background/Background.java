@@ -178,7 +178,7 @@ public final class Background implements Closeable {
                 loop(
                         ticker,
                         "replacement of members",
-                        new MemberReplacer(calls, groups),
+                        new MemberReplacer(calls, groups, ticker),
                         Pace.BUSY_PAUSE,
                         pace.volumes()),
                 loop(

@@ -88,6 +88,9 @@ final class Limits {
     /** Volumes whose members one step replaces. */
     static final int MOVES_PER_STEP = 32;
 
+    /** A member that stays behind for this long on a full or read-only disk moves. One that lacks nothing is current sooner. */
+    static final Duration STALLED_AFTER = Duration.ofSeconds(20);
+
     /** Members that one disk fills from the start at one time: more would only share its bandwidth, and be exposed for longer. */
     static final int FILLING_PER_DISK = 2;
 

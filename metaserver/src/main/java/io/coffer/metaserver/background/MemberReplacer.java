@@ -1,10 +1,12 @@
 package io.coffer.metaserver.background;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.VolumeCommand.UpdateVolume;
+import io.coffer.common.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,8 +16,10 @@ final class MemberReplacer implements Step {
 
     private final Calls calls;
     private final Groups groups;
+    private final StalledMembers stalled;
 
-    MemberReplacer(Calls calls, Groups groups) {
+    MemberReplacer(Calls calls, Groups groups, Ticker ticker) {
+        this.stalled = new StalledMembers(ticker);
         this.calls = calls;
         this.groups = groups;
     }
@@ -23,9 +27,11 @@ final class MemberReplacer implements Step {
     @Override
     public Progress run() throws MetadataUnavailableException, RefusedException, InterruptedException {
         if (!groups.leads(GroupId.SYSTEM)) {
+            stalled.forget();
             return Progress.DONE;
         }
-        Replacements.Plan plan = Replacements.of(calls.map(), Limits.MOVES_PER_STEP);
+        ClusterMap map = calls.map();
+        Replacements.Plan plan = Replacements.of(map, stalled.of(map), Limits.MOVES_PER_STEP);
         for (Replacements.Move move : plan.moves()) {
             try {
                 calls.tell(

@@ -5,31 +5,38 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Exposure;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.placement.DiskChoice;
+import io.coffer.common.placement.DiskRoom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Which members of volumes get another disk: those that are gone, those of nodes that an operator wants empty, and those that {@link Respreading}
- * finds a better place for. A pure function of the cluster map. No move ever adds a member to a domain that has as many as the rule allows.
+ * Which members of volumes get another disk: those that are gone, those whose disk is too full for them, those of nodes that an operator wants
+ * empty, and those that {@link Respreading} finds a better place for. A pure function of the cluster map and the stalled members. No move ever adds
+ * a member to a domain that has as many as the rule allows.
  *
  * <p>All gone members of a volume are replaced at once, but only while the others can fill the new disks: without sources a new disk would gain
- * nothing, and the one that comes back is worth more. Other members move only while all members of their volume are current, so one at a time;
- * until the new one is, the old disk keeps its chunks and is read as the member's previous place.
+ * nothing, and the one that comes back is worth more. Other members move one at a time;
+ * until the new one is current, the old disk keeps its chunks and is read as the member's previous place.
  * If the new disk goes before that, the old one may have the member again: it lacks the least, and no other may be left.
  */
 final class Replacements {
     private final ClusterMap map;
     private final DiskChoice choice;
+    private final DiskRoom room;
+    private final Set<StalledMembers.Slot> stalled;
     private final Map<DiskId, Integer> filling = new HashMap<>();
 
     /** New disks for members of one volume: what to give UpdateVolume. */
@@ -58,14 +65,18 @@ final class Replacements {
     /** Why a volume has to change, the more urgent reason first. */
     private enum Reason {
         GONE,
+        /** A member cannot catch up because its disk is full or read-only. */
+        TOO_FULL,
         DRAINING
     }
 
     /** @param slots those that may get another disk now */
     private record Wish(Volume volume, Reason reason, int spare, List<Integer> slots) {}
 
-    private Replacements(ClusterMap map) {
+    private Replacements(ClusterMap map, Set<StalledMembers.Slot> stalled) {
         this.map = map;
+        this.stalled = stalled;
+        this.room = new DiskRoom(map);
         this.choice = new DiskChoice(map);
         for (Volume volume : map.volumes().values()) {
             choice.count(volume.members());
@@ -82,56 +93,112 @@ final class Replacements {
     }
 
     /** @param limit of the moves */
-    static Plan of(ClusterMap map, int limit) {
-        return new Replacements(map).plan(limit);
+    static Plan of(ClusterMap map, Set<StalledMembers.Slot> stalled, int limit) {
+        return new Replacements(map, stalled).plan(limit);
     }
 
     private Plan plan(int limit) {
         List<Wish> wishes = new ArrayList<>();
         List<Volume> settled = new ArrayList<>();
         for (Volume volume : map.volumes().values()) {
-            wish(volume).ifPresentOrElse(wishes::add, () -> settled.add(volume));
+            if (!wishes.addAll(wishes(volume))) {
+                settled.add(volume);
+            }
         }
         wishes.sort(Comparator.comparing(Wish::reason)
                 .thenComparingInt(Wish::spare)
                 .thenComparing(wish -> wish.volume().id()));
         List<Move> moves = new ArrayList<>();
         for (Wish wish : wishes) {
-            if (moves.size() < limit) {
+            if (moves.size() < limit
+                    && moves.stream()
+                            .noneMatch(move ->
+                                    move.before().id().equals(wish.volume().id()))) {
                 fulfil(wish).ifPresent(moves::add);
             }
         }
-        int waiting = wishes.size() - moves.size();
+        int waiting = map.volumes().size() - settled.size() - moves.size();
         moves.addAll(respread(settled, limit - moves.size()));
         return new Plan(moves, waiting);
     }
 
-    private Optional<Wish> wish(Volume volume) {
-        int spare = Exposure.of(map, volume).spare();
+    /** A volume may have several, so that a member without a place to go does not hold up the others. */
+    private List<Wish> wishes(Volume volume) {
         List<Integer> gone = new ArrayList<>();
+        List<Integer> tooFull = new ArrayList<>();
         List<Integer> draining = new ArrayList<>();
         for (int index = 0; index < volume.members().size(); index++) {
             Member member = volume.members().get(index);
             Node node = map.nodes().get(member.node());
             if (DiskChoice.isGone(map, member)) {
                 gone.add(index);
-            } else if (node != null && node.draining()) {
+                continue;
+            }
+            if (isStalled(volume, member)) {
+                tooFull.add(index);
+            }
+            if (node != null && node.draining()) {
                 draining.add(index);
             }
         }
+        List<Wish> wishes = new ArrayList<>();
         if (!gone.isEmpty()) {
-            List<Integer> slots = gone.stream()
-                    .filter(index -> mayReplace(volume, volume.members().get(index), gone.size()))
-                    .toList();
-            return Optional.of(new Wish(volume, Reason.GONE, spare, slots));
+            wishes.add(wish(volume, Reason.GONE, gone, member -> mayReplace(volume, member, gone.size())));
         }
-        if (draining.isEmpty()) {
-            return Optional.empty();
+        if (!tooFull.isEmpty()) {
+            wishes.add(wish(volume, Reason.TOO_FULL, tooFull, member -> mayMove(volume, member)));
         }
-        List<Integer> slots = draining.stream()
-                .filter(index -> isAllCurrent(volume) && isUp(volume.members().get(index)))
+        if (!draining.isEmpty()) {
+            wishes.add(wish(volume, Reason.DRAINING, draining, member -> gone.isEmpty() && mayDrain(volume, member)));
+        }
+        return wishes;
+    }
+
+    private Wish wish(Volume volume, Reason reason, List<Integer> slots, Predicate<Member> mayGo) {
+        return new Wish(
+                volume,
+                reason,
+                Exposure.of(map, volume).spare(),
+                slots.stream()
+                        .filter(index -> mayGo.test(volume.members().get(index)))
+                        .toList());
+    }
+
+    private boolean isStalled(Volume volume, Member member) {
+        return stalled.contains(new StalledMembers.Slot(volume.id(), member.disk()));
+    }
+
+    /**
+     * Whether a stalled member may leave its disk. A slot remembers only one previous place, so a member that moves for the second time gives up
+     * the chunks on its present disk. The other slots must then be enough to rebuild them. A current one has every extent. Among those that
+     * are behind and have lost nothing, an extent is missing on no more than a write may leave out.
+     */
+    private boolean mayMove(Volume volume, Member member) {
+        List<Member> others = volume.members().stream()
+                .filter(other -> !other.equals(member) && map.answers(other.place()))
                 .toList();
-        return Optional.of(new Wish(volume, Reason.DRAINING, spare, slots));
+        ProtectionScheme scheme = volume.scheme();
+        long current = others.stream().filter(Member::isCurrent).count();
+        if (member.previous() == null) {
+            return current >= 1 || others.size() == scheme.width() - 1;
+        }
+        long behind = others.stream().filter(this::isBehindWithoutLoss).count();
+        return current + Math.max(0, behind - (scheme.width() - scheme.writeQuorum())) >= scheme.readQuorum();
+    }
+
+    private boolean isBehindWithoutLoss(Member member) {
+        Member.Place previous = member.previous();
+        return previous == null
+                ? !member.isCurrent() && !member.isBehindFromTheStart()
+                : member.previousComplete() && map.answers(previous);
+    }
+
+    /** A drain waits for other members that are catching up, but not for stalled ones, which may never finish. */
+    private boolean mayDrain(Volume volume, Member member) {
+        return isUp(member)
+                && (isStalled(volume, member) ? mayMove(volume, member) : member.previous() == null)
+                && volume.members().stream()
+                        .allMatch(other -> other.equals(member) || other.isCurrent() || isStalled(volume, other));
     }
 
     /**
@@ -168,14 +235,15 @@ final class Replacements {
 
     private Optional<Move> fulfil(Wish wish) {
         // A volume that the next loss would hurt does not queue behind those that have more left.
-        boolean isUrgent = wish.reason() == Reason.GONE && wish.spare() <= 0;
+        boolean isUrgent = wish.reason() != Reason.DRAINING && wish.spare() <= 0;
         int mostFilling = isUrgent ? Limits.URGENT_FILLING_PER_DISK : Limits.FILLING_PER_DISK;
         Volume after = wish.volume();
+        long bytes = room.memberBytes(wish.volume());
         for (int index : wish.slots()) {
-            Optional<Disk> disk = target(after, index, mostFilling);
+            Optional<Disk> disk = target(after, index, wish.reason(), bytes, mostFilling);
             if (disk.isPresent()) {
-                after = with(after, index, disk.get());
-                if (wish.reason() == Reason.DRAINING) {
+                after = with(after, index, disk.get(), bytes);
+                if (wish.reason() != Reason.GONE) {
                     break;
                 }
             }
@@ -183,8 +251,23 @@ final class Replacements {
         return after.equals(wish.volume()) ? Optional.empty() : Optional.of(new Move(wish.volume(), after));
     }
 
+    /**
+     * Takes a disk with ample room, or else one that the member fits on, and waits if such a disk is busy. The member's size is an estimate
+     * that must not prevent a repair or a drain, so these finally take any disk with room. A stalled member does not: it would leave a part of
+     * itself on one disk after the other.
+     */
+    private Optional<Disk> target(Volume volume, int index, Reason reason, long bytes, int mostFilling) {
+        Predicate<Disk> isFree = disk -> canFill(disk, mostFilling);
+        Predicate<Disk> fits = disk -> disk.hasRoom() && room.fits(disk, bytes);
+        Optional<Disk> best = target(volume, index, isFree.and(disk -> room.isAmple(disk, bytes)))
+                .or(() -> target(volume, index, isFree.and(fits)));
+        boolean waits = best.isEmpty()
+                && (reason == Reason.TOO_FULL || target(volume, index, fits).isPresent());
+        return waits ? Optional.empty() : best.or(() -> target(volume, index, isFree));
+    }
+
     /** Gone members count for the rule until they are replaced, as they may come back. A member may always stay in the domain that it is in. */
-    private Optional<Disk> target(Volume volume, int index, int mostFilling) {
+    private Optional<Disk> target(Volume volume, int index, Predicate<Disk> allowed) {
         DiskId leaving = volume.members().get(index).disk();
         List<DiskId> taken = new ArrayList<>(List.of(leaving));
         List<DiskId> others = new ArrayList<>();
@@ -206,14 +289,14 @@ final class Replacements {
         return choice.best(
                 spread,
                 staying,
-                disk -> canFill(disk, mostFilling)
+                disk -> allowed.test(disk)
                         && !taken.contains(disk.id())
                         && (spread.admits(disk.id(), others) || spread.together(disk.id(), leaving)));
     }
 
     /** These moves can wait, so they go only to disks that fill nothing else. */
     private List<Move> respread(List<Volume> volumes, int limit) {
-        Respreading respreading = new Respreading(map, choice);
+        Respreading respreading = new Respreading(choice, room);
         List<Move> moves = new ArrayList<>();
         for (Volume volume : volumes) {
             if (moves.size() < limit
@@ -221,17 +304,19 @@ final class Replacements {
                     && volume.members().stream().allMatch(this::isUp)) {
                 respreading
                         .of(volume, disk -> canFill(disk, 1))
-                        .ifPresent(swap -> moves.add(new Move(volume, with(volume, swap.index(), swap.disk()))));
+                        .ifPresent(swap -> moves.add(
+                                new Move(volume, with(volume, swap.index(), swap.disk(), room.memberBytes(volume)))));
             }
         }
         return moves;
     }
 
     private boolean canFill(Disk disk, int mostFilling) {
-        return disk.state() == Disk.State.HEALTHY && filling.getOrDefault(disk.id(), 0) < mostFilling;
+        return disk.hasRoom() && filling.getOrDefault(disk.id(), 0) < mostFilling;
     }
 
-    private Volume with(Volume volume, int index, Disk disk) {
+    private Volume with(Volume volume, int index, Disk disk, long bytes) {
+        room.promise(disk.id(), bytes);
         List<Member> members = new ArrayList<>(volume.members());
         members.set(index, new Member(disk.node(), disk.id()));
         filling.merge(disk.id(), 1, Integer::sum);

@@ -1,6 +1,5 @@
 package io.coffer.metaserver.background;
 
-import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Spread;
@@ -9,6 +8,7 @@ import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.placement.DiskChoice;
+import io.coffer.common.placement.DiskRoom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,18 +23,15 @@ import java.util.stream.IntStream;
  * member out of a site where it must not be or of a domain that has more than the rule allows, or keeps the rule and leaves the volume less crowded. So the moves come to an end.
  */
 final class Respreading {
-    /** One part in so many of a disk stays free after it has taken a member. */
-    private static final int FREE_FRACTION = 10;
-
-    private final ClusterMap map;
     private final DiskChoice choice;
+    private final DiskRoom room;
     private final Map<VolumeKind, Long> leastCrowding = new HashMap<>();
 
     /** A slot and its better disk. */
     record Swap(int index, Disk disk) {}
 
-    Respreading(ClusterMap map, DiskChoice choice) {
-        this.map = map;
+    Respreading(DiskChoice choice, DiskRoom room) {
+        this.room = room;
         this.choice = choice;
     }
 
@@ -61,7 +58,7 @@ final class Respreading {
         DiskId leaving = others.remove(index);
         boolean breaksRule = !spread.admits(leaving, others);
         long crowding = spread.crowding(leaving, others);
-        long bytes = memberBytes(leaving);
+        long bytes = room.meanBytes(leaving);
         // All disks of a node that are no members are equally far from the members.
         Map<NodeId, Boolean> isBetter = new HashMap<>();
         return choice.best(
@@ -69,18 +66,12 @@ final class Respreading {
                 others,
                 disk -> allowed.test(disk)
                         && !disks.contains(disk.id())
-                        && disk.freeBytes() - bytes >= disk.totalBytes() / FREE_FRACTION
+                        && room.isAmple(disk, bytes)
                         && (breaksRule || !choice.isOverloaded(disk.id()))
                         && isBetter.computeIfAbsent(
                                 disk.node(),
                                 _ -> spread.admits(disk.id(), others)
                                         && (breaksRule || spread.crowding(disk.id(), others) < crowding)));
-    }
-
-    /** The map does not know how large a member is, so this is the mean of those on its disk. */
-    private long memberBytes(DiskId id) {
-        Disk disk = map.disks().get(id);
-        return disk == null ? 0 : (disk.totalBytes() - disk.freeBytes()) / Math.max(1, choice.memberships(id));
     }
 
     /** The crowding of the best volume that the usable disks allow, which spares the search for all volumes that are as good. */

@@ -73,7 +73,7 @@ final class VolumeWidening {
             Optional<Disk> disk = choice.next(
                     VolumeKind.of(wanted),
                     chosen,
-                    candidate -> candidate.state() == Disk.State.HEALTHY
+                    candidate -> candidate.hasRoom()
                             && !chosen.contains(candidate.id())
                             && !isPrevious(volume, candidate.id()));
             if (disk.isEmpty()) {

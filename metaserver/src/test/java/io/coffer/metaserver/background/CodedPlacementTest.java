@@ -22,7 +22,7 @@ final class CodedPlacementTest {
     private static final String CODE = "ec-4+2";
 
     private static List<Replacements.Move> moves(Topology topology) {
-        return Replacements.of(topology.map(), 100).moves();
+        return topology.plan(100).moves();
     }
 
     private static List<Volume> of(Topology topology, String kind) {
@@ -141,7 +141,7 @@ final class CodedPlacementTest {
         Topology topology = Topology.racks(3, 3, 4);
         topology.volume(CODE, 10, 11, 20, 21, 30, 31);
         topology.set(1, Node.State.LOST);
-        assertThat(Replacements.of(topology.map(), 100)).isEqualTo(new Replacements.Plan(List.of(), 1));
+        assertThat(topology.plan(100)).isEqualTo(new Replacements.Plan(List.of(), 1));
     }
 
     @Test

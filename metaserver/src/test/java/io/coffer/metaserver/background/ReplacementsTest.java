@@ -3,16 +3,23 @@ package io.coffer.metaserver.background;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.time.ManualTime;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which members move, and where. */
 final class ReplacementsTest {
     private static Replacements.Plan plan(Topology topology) {
-        return Replacements.of(topology.map(), 100);
+        return topology.plan(100);
     }
 
     private static List<Integer> after(Replacements.Move move) {
@@ -108,7 +115,7 @@ final class ReplacementsTest {
                         topology.volumes
                                 .get(new io.coffer.common.id.VolumeId(1))
                                 .id());
-        assertThat(Replacements.of(topology.map(), 1).moves())
+        assertThat(topology.plan(1).moves())
                 .extracting(move -> move.before().id())
                 .containsExactly(exposed.id());
     }
@@ -154,6 +161,105 @@ final class ReplacementsTest {
         topology.volume(10, 20, 30);
         topology.drain(1);
         assertThat(plan(topology)).isEqualTo(new Replacements.Plan(List.of(), 1));
+    }
+
+    private static List<Integer> onlyMove(Topology topology) {
+        assertThat(plan(topology).moves()).hasSize(1);
+        return after(plan(topology).moves().getFirst());
+    }
+
+    @Test
+    void aRebuildPrefersRoomAndTakesATightDiskOnlyIfThereIsNoOther() {
+        Topology topology = Topology.racks(6, 6, 1);
+        topology.volume(10, 20, 30); // members of 100 bytes
+        topology.set(1, Node.State.LOST);
+        topology.free(40, 50);
+        topology.free(50, 150);
+        assertThat(onlyMove(topology)).containsExactly(60, 20, 30);
+        topology.free(60, 0);
+        assertThat(onlyMove(topology)).containsExactly(50, 20, 30);
+        topology.free(50, 0);
+        assertThat(onlyMove(topology)).containsExactly(40, 20, 30);
+        topology.free(40, 19);
+        assertThat(plan(topology)).isEqualTo(new Replacements.Plan(List.of(), 1));
+    }
+
+    @Test
+    void aMemberThatCannotCatchUpOnItsFullDiskMovesToOneThatItFitsOn() {
+        Topology topology = Topology.racks(4, 4, 1);
+        Volume volume = topology.volume(10, 20, 30);
+        topology.free(10, 0);
+        assertThat(plan(topology)).as("it lacks nothing").isEqualTo(new Replacements.Plan(List.of(), 0));
+        topology.change(volume.id(), 0, member -> member.behindSince(500));
+        assertThat(onlyMove(topology)).containsExactly(40, 20, 30);
+        topology.free(40, 100);
+        assertThat(plan(topology)).isEqualTo(new Replacements.Plan(List.of(), 1));
+    }
+
+    @Test
+    void aMemberOnAFullDiskGetsTimeToCompareItselfAfterEachStart() {
+        Topology topology = Topology.racks(4, 4, 1);
+        Volume volume = topology.volume(10, 20, 30);
+        topology.free(10, 0);
+        ManualTime time = new ManualTime(0);
+        StalledMembers stalled = new StalledMembers(time);
+        for (int start = 0; start < 2; start++) {
+            topology.allCaughtUp();
+            assertThat(stalled.of(topology.map())).isEmpty();
+            topology.change(volume.id(), 0, member -> member.behindSince(500));
+            assertThat(stalled.of(topology.map())).isEmpty();
+            time.advance(Limits.STALLED_AFTER.minusMillis(1));
+            assertThat(stalled.of(topology.map())).isEmpty();
+        }
+        time.advance(Duration.ofMillis(1));
+        assertThat(stalled.of(topology.map())).containsExactly(new StalledMembers.Slot(volume.id(), Topology.disk(10)));
+    }
+
+    @Test
+    void aTargetThatFillsUpIsLeftOnlyWhileTheOtherMembersCanRebuildItsChunks() {
+        Topology topology = Topology.racks(5, 5, 1);
+        topology.volume("ec-2+1", 10, 20, 30);
+        topology.set(1, Node.State.LOST);
+        plan(topology).moves().forEach(topology::apply);
+        topology.free(40, 0);
+        assertThat(onlyMove(topology)).containsExactly(50, 20, 30);
+        topology.set(3, Node.State.DOWN);
+        assertThat(plan(topology)).isEqualTo(new Replacements.Plan(List.of(), 1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ec-2+1, 1", "ec-2+2, 0"})
+    void aSlotThatIsMovingItselfCountsAsASourceOnlyIfItCannotHaveMissedAWrite(String scheme, int moves) {
+        Topology topology = Topology.racks(7, 7, 1);
+        int[] disks = IntStream.rangeClosed(1, ProtectionScheme.parse(scheme).width())
+                .map(node -> 10 * node)
+                .toArray();
+        Volume volume = topology.volume(scheme, disks);
+        Member.Place drained = topology.member(50).place();
+        Member.Place failed = topology.member(60).place();
+        topology.set(60, Disk.State.FAILED);
+        topology.change(volume.id(), 0, member -> new Member(member.node(), member.disk(), 1, drained, true));
+        for (int index = 1; index < disks.length - 1; index++) {
+            topology.change(volume.id(), index, member -> new Member(member.node(), member.disk(), 1, failed, true));
+        }
+        topology.free(10, 0);
+        topology.free(20, 0);
+        assertThat(plan(topology).moves())
+                .hasSize(moves)
+                .allSatisfy(move -> assertThat(move.indexes()).containsExactly(1));
+    }
+
+    @Test
+    void aDrainMovesAMemberThatIsBehindAndDoesNotWaitForOneThatIsStalled() {
+        Topology topology = Topology.racks(4, 4, 1);
+        Volume volume = topology.volume(10, 20, 30);
+        topology.change(volume.id(), 0, member -> member.behindSince(500));
+        topology.change(volume.id(), 1, member -> member.behindSince(500));
+        topology.drain(1);
+        topology.free(40, 100);
+        assertThat(plan(topology).moves()).as("the second is catching up").isEmpty();
+        topology.free(20, 0);
+        assertThat(onlyMove(topology)).containsExactly(40, 20, 30);
     }
 
     @Test

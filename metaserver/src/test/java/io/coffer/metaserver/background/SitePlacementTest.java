@@ -72,7 +72,7 @@ final class SitePlacementTest {
         topology.set(2, Node.State.LOST);
         topology.settle(IN_BONN);
         assertThat(sitesOf(IN_BONN)).containsExactly("bonn");
-        assertThat(Replacements.of(topology.map(), 100).waiting()).isPositive();
+        assertThat(topology.plan(100).waiting()).isPositive();
         assertThat(new FailureDomains(topology.map()).lacks(VolumeKind.parse(IN_BONN)))
                 .contains("in site bonn, replica-3 across hosts needs 3 hosts; there are 2");
     }
@@ -84,7 +84,7 @@ final class SitePlacementTest {
         topology.drain(2);
         topology.settle(IN_BONN);
         assertThat(sitesOf(IN_BONN)).containsExactly("bonn");
-        assertThat(Replacements.of(topology.map(), 100).waiting()).isPositive();
+        assertThat(topology.plan(100).waiting()).isPositive();
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.placement.VolumePlan;
+import io.coffer.common.time.ManualTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -114,8 +115,7 @@ final class Topology {
             for (String kind : kinds) {
                 made |= fill(kind, Limits.VOLUMES_PER_STEP);
             }
-            List<Replacements.Move> moves =
-                    Replacements.of(map(), Limits.MOVES_PER_STEP).moves();
+            List<Replacements.Move> moves = plan(Limits.MOVES_PER_STEP).moves();
             if (!made && moves.isEmpty()) {
                 return;
             }
@@ -157,6 +157,22 @@ final class Topology {
                 disk,
                 (number, before) -> new Disk(
                         before.id(), before.node(), before.path(), state, before.totalBytes(), before.freeBytes()));
+    }
+
+    /** Leaves a disk so many of its 1000 bytes. Without any it is full. */
+    void free(int disk, long bytes) {
+        Disk.State state = bytes == 0 ? Disk.State.READ_ONLY : Disk.State.HEALTHY;
+        disks.computeIfPresent(disk, (_, before) -> before.withReport(state, 1000, bytes));
+    }
+
+    /** The plan after the map has stayed as it is for a while. */
+    Replacements.Plan plan(int limit) {
+        ManualTime time = new ManualTime(0);
+        StalledMembers stalled = new StalledMembers(time);
+        ClusterMap map = map();
+        stalled.of(map);
+        time.advance(Limits.STALLED_AFTER);
+        return Replacements.of(map, stalled.of(map), limit);
     }
 
     /** As UpdateVolume does. */

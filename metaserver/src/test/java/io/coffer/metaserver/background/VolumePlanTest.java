@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,6 +106,42 @@ final class VolumePlanTest {
         Map<Integer, Integer> memberships = memberships(topology);
         assertThat(memberships.get(50)).isGreaterThanOrEqualTo(6);
         assertThat(memberships.get(51)).isGreaterThanOrEqualTo(6);
+    }
+
+    @Test
+    void disksThatAreAddedToFullOnesGetVolumesAsSoonAsTheyAreEnoughForOne() {
+        Topology topology = Topology.racks(8, 8, 1);
+        topology.fill("ec-4+2", 100);
+        Set<Object> before = Set.copyOf(topology.volumes.keySet());
+        IntStream.rangeClosed(1, 8).forEach(node -> topology.free(10 * node, 0));
+        IntStream.rangeClosed(9, 13).forEach(node -> topology.node(node, "site/rack0/host" + node, 1));
+        assertThat(topology.fill("ec-4+2", 100)).isFalse();
+
+        topology.node(14, "site/rack0/host14", 1);
+        assertThat(topology.fill("ec-4+2", 100)).isTrue();
+        topology.volumes.keySet().removeAll(before);
+        assertThat(memberships(topology).keySet()).containsExactlyInAnyOrder(90, 100, 110, 120, 130, 140);
+    }
+
+    @Test
+    void disksWithRoomGetAVolumeWhenEachOfTheirsHasAFullMember() {
+        Topology topology = Topology.racks(5, 5, 1);
+        for (int i = 0; i < 10; i++) {
+            topology.volume(10, 20, 30);
+            topology.volume(10, 40, 50);
+        }
+        topology.free(50, 19);
+        topology.free(10, 0);
+        assertThat(topology.missing(3, 100))
+                .singleElement()
+                .satisfies(volume -> assertThat(Topology.disks(volume)).containsExactlyInAnyOrder(20, 30, 40));
+    }
+
+    @Test
+    void aKindGetsOneVolumeEvenIfAllDisksAreFull() {
+        Topology topology = Topology.racks(3, 3, 1);
+        List.of(10, 20, 30).forEach(disk -> topology.free(disk, 0));
+        assertThat(topology.missing(3, 100)).hasSize(1);
     }
 
     @Test

@@ -1,0 +1,72 @@
+package io.coffer.common.placement;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Estimates whether a disk has room for a member. The cluster map has the free bytes of disks but not the sizes of members, so these are
+ * derived from the used bytes, which may include other files. Members that are being filled count with their whole size.
+ */
+public final class DiskRoom {
+    /** A disk has ample room if one part in so many stays free. */
+    private static final int AMPLE_FRACTION = 10;
+
+    private final ClusterMap map;
+    private final Map<DiskId, Integer> members = new HashMap<>();
+    private final Map<DiskId, Long> promised = new HashMap<>();
+
+    public DiskRoom(ClusterMap map) {
+        this.map = map;
+        for (Volume volume : map.volumes().values()) {
+            volume.members().forEach(member -> members.merge(member.disk(), 1, Integer::sum));
+        }
+        for (Volume volume : map.volumes().values()) {
+            for (Member member : volume.members()) {
+                if (member.isBehindFromTheStart()) {
+                    promise(member.disk(), memberBytes(volume));
+                }
+            }
+        }
+    }
+
+    /** The mean size of the members on a disk. */
+    public long meanBytes(DiskId id) {
+        Disk disk = map.disks().get(id);
+        return disk == null ? 0 : (disk.totalBytes() - disk.freeBytes()) / members.getOrDefault(id, 1);
+    }
+
+    /** The size of each member of a volume: the least mean among its disks, which other files distort least. Empty members tell nothing. */
+    public long memberBytes(Volume volume) {
+        return volume.members().stream()
+                .filter(member -> !DiskChoice.isGone(map, member))
+                .filter(member -> !member.isBehindFromTheStart() || map.isNearlyFull(member.disk()))
+                .mapToLong(member -> meanBytes(member.disk()))
+                .min()
+                .orElse(0);
+    }
+
+    /** Notes that a disk is going to receive so many bytes. */
+    public void promise(DiskId disk, long bytes) {
+        promised.merge(disk, bytes, Long::sum);
+    }
+
+    /** Whether a disk can take so many more bytes without becoming nearly full. */
+    public boolean fits(Disk disk, long bytes) {
+        return !disk.withReport(disk.state(), disk.totalBytes(), left(disk, bytes))
+                .isNearlyFull();
+    }
+
+    /** Whether a tenth of a disk stays free after so many more bytes. */
+    public boolean isAmple(Disk disk, long bytes) {
+        return left(disk, bytes) >= disk.totalBytes() / AMPLE_FRACTION;
+    }
+
+    private long left(Disk disk, long bytes) {
+        return disk.freeBytes() - promised.getOrDefault(disk.id(), 0L) - bytes;
+    }
+}

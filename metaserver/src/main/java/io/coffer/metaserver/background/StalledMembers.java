@@ -1,0 +1,62 @@
+package io.coffer.metaserver.background;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.time.Ticker;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds the members that cannot catch up because their disk takes no writes. One look at the cluster map cannot tell: every member is behind
+ * after a start until it has compared itself, and one that lacks nothing needs no room for that. Used by one thread.
+ */
+final class StalledMembers {
+    private final Ticker ticker;
+
+    /** When each member was first seen behind on such a disk. It stays here while it is behind, as a full disk may recover for moments. */
+    private Map<Slot, Long> sinceNanos = Map.of();
+
+    /** The member of a volume that is on a disk. */
+    record Slot(VolumeId volume, DiskId disk) {}
+
+    StalledMembers(Ticker ticker) {
+        this.ticker = ticker;
+    }
+
+    /** Takes note of a map, and returns the members that are stalled in it. */
+    Set<Slot> of(ClusterMap map) {
+        long now = ticker.nanos();
+        Map<Slot, Long> waiting = new HashMap<>();
+        Set<Slot> stalled = new HashSet<>();
+        for (Volume volume : map.volumes().values()) {
+            for (Member member : volume.members()) {
+                if (member.isCurrent() || !map.answers(member.place())) {
+                    continue;
+                }
+                Slot slot = new Slot(volume.id(), member.disk());
+                Disk disk = map.disks().get(member.disk());
+                boolean refuses = disk != null && disk.state() == Disk.State.READ_ONLY;
+                long since = sinceNanos.getOrDefault(slot, now);
+                if (refuses || sinceNanos.containsKey(slot)) {
+                    waiting.put(slot, since);
+                }
+                if (refuses && now - since >= Limits.STALLED_AFTER.toNanos()) {
+                    stalled.add(slot);
+                }
+            }
+        }
+        sinceNanos = waiting;
+        return stalled;
+    }
+
+    /** Called while nobody looks at the map, when members may catch up and fall behind again unseen. */
+    void forget() {
+        sinceNanos = Map.of();
+    }
+}
