@@ -11,11 +11,13 @@ import io.coffer.metaserver.command.Failures;
 import io.coffer.metaserver.command.Outcome;
 import io.coffer.metaserver.consensus.LogPosition;
 import io.coffer.metaserver.consensus.ReplicatedState;
+import io.coffer.metaserver.consensus.StateCheck;
 import io.coffer.metaserver.machine.GroupMachine;
 import io.coffer.metaserver.query.MapListener;
 import io.coffer.metaserver.query.NodeVersions;
 import io.coffer.metaserver.store.AppliedIndex;
 import io.coffer.metaserver.store.StoreException;
+import io.coffer.metaserver.store.StoreFiles;
 import io.coffer.metaserver.store.StoreResources;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,6 +26,18 @@ import java.util.Optional;
 
 /** A group's machine, as its log drives it. */
 final class MachineState implements ReplicatedState {
+    private static final StateCheck CHECK = new StateCheck() {
+        @Override
+        public void verifyFile(String path) throws IOException {
+            StoreFiles.verifyFile(path);
+        }
+
+        @Override
+        public void verifyStructure(String directory) throws IOException {
+            StoreFiles.verifyStructure(directory);
+        }
+    };
+
     private final GroupMachine machine;
 
     private MachineState(GroupMachine machine) {
@@ -115,6 +129,29 @@ final class MachineState implements ReplicatedState {
         } catch (StoreException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    @Override
+    public List<String> files() throws IOException {
+        try {
+            return machine.files();
+        } catch (StoreException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void verifyStructure() throws IOException {
+        try {
+            machine.verifyManifest();
+        } catch (StoreException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public StateCheck check() {
+        return CHECK;
     }
 
     @Override

@@ -34,9 +34,11 @@ import io.coffer.metaserver.consensus.CopyChoice;
 import io.coffer.metaserver.consensus.CopySet;
 import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.MemberStatus;
+import io.coffer.metaserver.consensus.MetadataScrubber;
 import io.coffer.metaserver.consensus.RaftFigures;
 import io.coffer.metaserver.consensus.RaftNode;
 import io.coffer.metaserver.consensus.ReplicatedState;
+import io.coffer.metaserver.consensus.ScrubPace;
 import io.coffer.metaserver.consensus.StoredGroups;
 import io.coffer.metaserver.image.ImageSource;
 import io.coffer.metaserver.image.LocalImages;
@@ -88,6 +90,7 @@ public final class MetaServer implements Closeable {
     private final LocalMetadataClient local;
     private final RaftNode raft;
     private final LocalImages images;
+    private final MetadataScrubber scrubber;
 
     /** Null for a server that has, or may get, other peers. */
     private final @Nullable CopySet copies;
@@ -130,6 +133,8 @@ public final class MetaServer implements Closeable {
         this.opened = opened;
         this.images = new LocalImages(directory, raft, () -> !space.isTight(), ticker);
         opened.push(images);
+        this.scrubber = new MetadataScrubber(raft);
+        opened.push(scrubber);
     }
 
     /**
@@ -138,6 +143,7 @@ public final class MetaServer implements Closeable {
      * @param leader the leader's node; empty if this server knows none
      * @param version of the cluster that the group has reached
      * @param failure why the group has stopped on this server; empty while it runs
+     * @param damaged whether files of the group were found damaged on this server
      * @param load of the commands that came through this server
      */
     public record GroupStatus(
@@ -147,6 +153,7 @@ public final class MetaServer implements Closeable {
             long appliedIndex,
             int version,
             Optional<Throwable> failure,
+            boolean damaged,
             CommandBatcher.Load load,
             RaftFigures raft) {}
 
@@ -258,7 +265,12 @@ public final class MetaServer implements Closeable {
     public void keepCopyIn(FileSystem directory) throws IOException {
         // It may have been the one in use while a backup was made.
         LocalImages.clear(directory);
-        requireCopies().keepIn(directory, config.identity()::claim);
+        requireCopies().keepIn(directory, own -> {
+            config.identity().repair(own);
+            config.identity().claim(own);
+        });
+        config.identity().repair(directory);
+        config.identity().repair(this.directory);
     }
 
     /** Gives up the copies that aren't where they were, so that {@link #copies} tells it. */
@@ -424,6 +436,7 @@ public final class MetaServer implements Closeable {
                         member.group().appliedIndex(),
                         member.group().version(),
                         member.group().failure(),
+                        member.group().damage().isPresent(),
                         member.batcher().load(),
                         member.group().figures()))
                 .toList();
@@ -443,6 +456,32 @@ public final class MetaServer implements Closeable {
     /** Takes a checkpoint of every group and purges its log, which otherwise happens by itself as the log grows. */
     public void checkpoint() throws IOException, InterruptedException {
         raft.checkpointAll();
+    }
+
+    /** Verifies the files of the groups. Nothing is scrubbed before it is started. */
+    public MetadataScrubber scrubber() {
+        return scrubber;
+    }
+
+    /** Whether files of a group were found damaged in the directory in use. */
+    public boolean isDamaged() {
+        return raft.groups().stream().anyMatch(group -> group.damage().isPresent());
+    }
+
+    /** Whether the directory in use is damaged and another one can take its place. The copies are verified first. */
+    public boolean hasBetterCopy() throws InterruptedException {
+        if (!isDamaged() || !hasCopy()) {
+            return false;
+        }
+        for (ConsensusGroup group : raft.groups()) {
+            group.scrubCopies(ScrubPace.UNLIMITED);
+        }
+        return hasCopy();
+    }
+
+    /** Whether another directory has all metadata. */
+    public boolean hasCopy() {
+        return copies().stream().anyMatch(copy -> copy.role() == CopySet.Role.COPY);
     }
 
     /** Makes images of all groups of the cluster while they go on. The caller closes them. */

@@ -2,15 +2,19 @@ package io.coffer.metaserver;
 
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.FileSystem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Whose a metaserver's directory is: what its {@code identity} file says. See {@code docs/formats/raft-storage.md}. */
 public record MetaServerIdentity(ClusterId cluster, NodeId node) {
+    private static final Logger LOG = LoggerFactory.getLogger(MetaServerIdentity.class);
     private static final String FILE = "identity";
     private static final int BYTES = 64;
     private static final long MAGIC = 0x434f_4652_4d45_5441L; // COFRMETA
@@ -40,6 +44,19 @@ public record MetaServerIdentity(ClusterId cluster, NodeId node) {
         }
     }
 
+    /** Writes the file again if it is damaged, in a directory that is known to be this one's. */
+    void repair(FileSystem directory) throws IOException {
+        try {
+            read(directory);
+        } catch (DamagedFileException e) {
+            LOG.warn(
+                    "{} in {}; it is written again",
+                    e.getMessage(),
+                    directory.realPath("").orElse("a directory"));
+            directory.replace(FILE, encode());
+        }
+    }
+
     byte[] encode() {
         ByteBuffer out = ByteBuffer.allocate(BYTES);
         out.putLong(MAGIC).putInt(VERSION).putInt(0);
@@ -52,7 +69,8 @@ public record MetaServerIdentity(ClusterId cluster, NodeId node) {
     static MetaServerIdentity decode(byte[] bytes) throws IOException {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         if (bytes.length != BYTES || in.getInt(CRC_OFFSET) != checksum(bytes) || in.getLong() != MAGIC) {
-            throw new IOException("the identity file of the metadata directory is damaged, or not Coffer's");
+            throw new DamagedFileException(
+                    "the identity file of the metadata directory", "it has a wrong checksum, or is not Coffer's");
         }
         int version = in.getInt();
         if (version != VERSION) {

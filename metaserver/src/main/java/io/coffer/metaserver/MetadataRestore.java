@@ -6,6 +6,7 @@ import io.coffer.metaserver.consensus.GroupImages;
 import io.coffer.metaserver.consensus.LogPosition;
 import io.coffer.metaserver.consensus.Peer;
 import io.coffer.metaserver.restore.RestoredMetadata;
+import io.coffer.metaserver.store.StoreFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Map;
@@ -48,6 +49,21 @@ public final class MetadataRestore implements Closeable {
     /** Where the files go, under their relative paths. */
     public FileSystem files() {
         return images;
+    }
+
+    /**
+     * Verifies every file of the states that are there now by its own checksums.
+     *
+     * @throws io.coffer.common.io.DamagedFileException if one is damaged
+     */
+    public void verify(Set<GroupId> groups) throws IOException {
+        for (GroupId group : groups) {
+            String state = images.realPath(GroupImages.stateOf(group)).orElseThrow();
+            StoreFiles.verifyStructure(state);
+            for (String file : images.list(GroupImages.stateOf(group))) {
+                StoreFiles.verifyFile(state + "/" + file);
+            }
+        }
     }
 
     /** Opens the states that are there now. Close them before {@link #finish}. */

@@ -15,6 +15,7 @@ import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand.OpenPartition;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand.PutObject;
 import io.coffer.common.metadata.object.ObjectQuery.GetObject;
@@ -115,6 +116,22 @@ final class Servers {
 
     static GetObject get(String key) {
         return new GetObject(REF, key, VersionSelector.LATEST, Window.NONE);
+    }
+
+    static GetObject getBody(String key) {
+        return new GetObject(REF, key, VersionSelector.LATEST, new Window.Part(1));
+    }
+
+    /** The bytes of an inlined object. */
+    static String body(MetadataClient client, String key) throws Exception {
+        return text(get(client.query(GROUP, getBody(key))));
+    }
+
+    static String text(ObjectReply reply) {
+        ByteBuffer bytes = ((DataRun.InlineRun) reply.runs().getFirst()).bytes();
+        return java.nio.charset.StandardCharsets.US_ASCII
+                .decode(bytes.duplicate())
+                .toString();
     }
 
     static String etag(MetadataClient client, String key) throws Exception {

@@ -106,6 +106,20 @@ public final class BackupReader {
         }
     }
 
+    /**
+     * Marks a file that was damaged before it was backed up, so that no backup with it counts as a good one.
+     *
+     * @return the report to throw
+     */
+    public DamagedException reject(String path, String problem) throws IOException {
+        BackupMessages.StoredFile file = files.get(path);
+        List<String> pieces = file == null ? List.of() : PieceNames.unpack(file.getPieces());
+        // The name of the last piece depends on the whole file. Earlier ones may belong to the intact file too.
+        String unmarked = writable && !pieces.isEmpty() ? withdraw(Set.of(pieces.getLast())) : "";
+        return new DamagedException(
+                "the backup " + summary.id() + " in " + target + " does not restore: " + problem + unmarked);
+    }
+
     /** Returns what to add to the report if the place can't be written. */
     private String withdraw(Set<String> pieces) {
         try {

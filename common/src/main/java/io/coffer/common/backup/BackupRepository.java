@@ -2,6 +2,8 @@ package io.coffer.common.backup;
 
 import io.coffer.common.time.WallClock;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -186,7 +188,7 @@ public final class BackupRepository {
     }
 
     /**
-     * Deletes the backups that a rule lets go.
+     * Deletes the backups that a rule lets go. No good one goes before the newest one was read back.
      *
      * @return their ids
      * @throws BackupException if there is one that can't be read; it has to be deleted by its id first
@@ -198,11 +200,52 @@ public final class BackupRepository {
                 throw new BackupException("no backup expires while one in " + target + " can't be read: "
                         + listing.unreadable().firstEntry().getValue());
             }
-            List<String> expired = rule.expired(
-                    listing.backups(), good(listing), environment.clock().now());
-            delete(expired, lease);
-            return expired;
+            Instant now = environment.clock().now();
+            while (true) {
+                Set<String> good = good(listing);
+                List<String> expired = rule.expired(listing.backups(), good, now);
+                List<String> replaced = expired.stream().filter(good::contains).toList();
+                if (replaced.isEmpty() || canReplace(newest(listing, good, now), replaced)) {
+                    delete(expired, lease);
+                    return expired;
+                }
+            }
         }
+    }
+
+    /** A rule keeps this one whenever it lets another one go. */
+    private static String newest(BackupListing listing, Set<String> good, Instant now) {
+        return listing.backups().stream()
+                .filter(backup -> good.contains(backup.id()) && !backup.time().isAfter(now))
+                .findFirst()
+                .orElseThrow()
+                .id();
+    }
+
+    /**
+     * Reads a backup back before older ones are deleted in its favour, and withdraws its damaged pieces. Pieces that all older ones have too are
+     * left out: if one of those is damaged, none of the older backups is any better.
+     */
+    private boolean canReplace(String id, List<String> older) throws IOException {
+        Set<String> pieces = Sweep.uses(target, id);
+        Set<String> shared = new HashSet<>(pieces);
+        for (String other : older) {
+            shared.retainAll(Sweep.uses(target, other));
+        }
+        pieces.removeAll(shared);
+        List<String> damaged = new ArrayList<>();
+        for (String piece : pieces) {
+            try {
+                target.get(SealedTarget.PIECES + '/' + piece);
+            } catch (DamagedException e) {
+                damaged.add(piece);
+            }
+        }
+        if (!damaged.isEmpty()) {
+            LOG.warn("the backup {} in {} is damaged, and takes the place of no other one", id, target);
+            new Withdrawals(target, environment).add(damaged);
+        }
+        return damaged.isEmpty();
     }
 
     /** Those whose contents are all there, and weren't found damaged. */

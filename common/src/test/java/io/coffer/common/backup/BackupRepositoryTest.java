@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -315,6 +316,27 @@ final class BackupRepositoryTest {
         time.advance(Duration.ofDays(100));
         assertThat(repository.expire(new ExpiryRule(0, 1))).containsExactly(first.id());
         assertSame(restore(repository, second.id()), content);
+    }
+
+    @Test
+    void aGoodBackupDoesNotExpireInFavourOfOneWhosePiecesAreDamaged() throws Exception {
+        BackupRepository repository = open();
+        String good = backUp(repository, content).id();
+        List<String> before = target.list("pieces");
+        time.advance(Duration.ofHours(1));
+        content.put("groups/3/000002.sst", random(500, 3));
+        String bad = backUp(repository, content).id();
+        for (String piece : target.list("pieces")) {
+            if (!before.contains(piece) && Arrays.equals(sealed().get("pieces/" + piece), random(500, 3))) {
+                target.put("pieces/" + piece, random(600, 4));
+            }
+        }
+        assertThat(repository.expire(new ExpiryRule(1, 0))).isEmpty();
+
+        time.advance(Duration.ofHours(1));
+        String next = backUp(repository, content).id();
+        assertThat(repository.expire(new ExpiryRule(1, 0))).containsExactly(bad, good);
+        repository.read(next).verify(read -> {});
     }
 
     @Test

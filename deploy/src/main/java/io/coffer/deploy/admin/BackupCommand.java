@@ -2,7 +2,6 @@ package io.coffer.deploy.admin;
 
 import io.coffer.common.backup.BackupListing;
 import io.coffer.common.backup.BackupOwner;
-import io.coffer.common.backup.BackupReader;
 import io.coffer.common.backup.BackupRepository;
 import io.coffer.common.backup.BackupSummary;
 import io.coffer.common.backup.BackupTarget;
@@ -12,6 +11,7 @@ import io.coffer.common.time.WallClock;
 import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.backup.BackupOptions;
 import io.coffer.deploy.backup.BackupPlace;
+import io.coffer.deploy.backup.BackupProof;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -235,16 +235,23 @@ final class BackupCommand extends Noun {
 
     @Command(
             name = "verify",
-            description = "Read a backup back, every byte. Needs no server.",
+            description = "Prove that a backup restores: unpack it, check every table, and open it. Needs no server.",
             mixinStandardHelpOptions = true)
     int verify(
             @Parameters(paramLabel = "PLACE", description = PLACE) String location,
             @Parameters(paramLabel = "ID", arity = "0..1", defaultValue = "", description = "Default: all of them")
                     String id,
+            @Option(
+                            names = "--scratch",
+                            paramLabel = "DIR",
+                            defaultValue = "${sys:java.io.tmpdir}",
+                            description = "Where one backup at a time is unpacked. Default: the temporary directory")
+                    String scratch,
             @Mixin BackupOptions options)
             throws IOException {
         BackupPlace place = options.at(location);
         return in(place, target -> {
+            BackupProof proof = new BackupProof(target, scratch);
             // It marks what is damaged, so that the next backup stores those bytes again.
             BackupRepository repository = toChange(target, place);
             BackupListing listing = repository.list();
@@ -258,8 +265,7 @@ final class BackupCommand extends Noun {
                 throw new IOException("there is no backup in " + place);
             }
             for (String one : ids) {
-                BackupReader reader = repository.read(one);
-                reader.verify(bytes -> {});
+                proof.verify(repository.read(one));
                 admin.print(one + " is whole");
             }
         });

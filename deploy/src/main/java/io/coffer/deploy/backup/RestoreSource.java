@@ -2,7 +2,6 @@ package io.coffer.deploy.backup;
 
 import io.coffer.common.backup.BackupEntry;
 import io.coffer.common.backup.BackupException;
-import io.coffer.common.backup.BackupKey;
 import io.coffer.common.backup.BackupListing;
 import io.coffer.common.backup.BackupReader;
 import io.coffer.common.backup.BackupRepository;
@@ -50,12 +49,9 @@ public final class RestoreSource implements Closeable {
     private final Consumer<String> out;
     private final Map<String, byte[]> belongings = new TreeMap<>();
 
-    private RestoreSource(BackupTarget target, BackupKey key, Optional<String> wanted, Consumer<String> out)
-            throws IOException {
-        BackupRepository repository = BackupRepository.openToRead(target, key);
+    RestoreSource(BackupTarget target, BackupReader backup, Consumer<String> out) throws IOException {
         this.target = target;
-        this.backup =
-                repository.read(wanted.isPresent() ? wanted.get() : newest(repository.list(), WallClock.SYSTEM.now()));
+        this.backup = backup;
         this.out = out;
         ClusterPoint point = backup.summary().point();
         if (!KnownVersions.OWN.include(point.clusterVersion())) {
@@ -79,7 +75,9 @@ public final class RestoreSource implements Closeable {
     static RestoreSource open(BackupPlace place, Optional<String> wanted, Consumer<String> out) throws IOException {
         BackupTarget target = place.open();
         try {
-            return new RestoreSource(target, place.backupKey(), wanted, out);
+            BackupRepository repository = BackupRepository.openToRead(target, place.backupKey());
+            String id = wanted.isPresent() ? wanted.get() : newest(repository.list(), WallClock.SYSTEM.now());
+            return new RestoreSource(target, repository.read(id), out);
         } catch (IOException | RuntimeException e) {
             target.close();
             throw e;
@@ -140,6 +138,11 @@ public final class RestoreSource implements Closeable {
 
     /** Copies the groups' files, which checks every byte, and opens them. */
     public RestoredMetadata unpack(MetadataRestore restore) throws IOException {
+        copyGroups(restore);
+        return restore.open(summary().point().appliedIndexes().keySet());
+    }
+
+    void copyGroups(MetadataRestore restore) throws IOException {
         FileSystem images = restore.files();
         long usable = images.space().usableBytes();
         if (usable < summary().bytes()) {
@@ -163,7 +166,6 @@ public final class RestoreSource implements Closeable {
         for (String directory : made) {
             images.syncDirectory(directory);
         }
-        return restore.open(summary().point().appliedIndexes().keySet());
     }
 
     /**

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param initialize whether this one founds the cluster, if it has none yet; exactly one of the first metaservers
  * @param rpc for gateways, dataservers and the other metaservers
  * @param raft for the Raft groups of the other metaservers
+ * @param scrubPeriod in which all metadata are read once
  */
 public record MetaserverConfig(
         NodeConfig node,
@@ -31,6 +32,7 @@ public record MetaserverConfig(
         Founding founding,
         Liveness liveness,
         Memory memory,
+        Duration scrubPeriod,
         ServerConfig.Tracing tracing,
         ServerConfig.Lifecycle lifecycle,
         BackupRetention backup,
@@ -48,6 +50,7 @@ public record MetaserverConfig(
                 new Founding(),
                 new Liveness(),
                 new Memory(),
+                new ServerConfig.Storage().scrubPeriod(),
                 new ServerConfig.Tracing(),
                 new ServerConfig.Lifecycle(),
                 new BackupRetention(),

@@ -164,6 +164,7 @@ final class MetaserverProcess implements RoleProcess {
                     Background.Pace.DEFAULT,
                     config.lifecycle().pace(),
                     config.backup());
+            meta.scrubber().start(config.scrubPeriod());
             metrics.observe(opened.add(BackupWorker.start(
                     backupSource(node, meta, key), gateway.backups(), meta.watch()::current, meta.clock())));
             ServerConfig.S3 bounds = new ServerConfig.S3();

@@ -75,6 +75,9 @@ public final class CofferServer implements AutoCloseable {
     /** Clocks that are set by the network are put right by less. */
     private static final Duration TOLERATED_AHEAD = Duration.ofMinutes(1);
 
+    /** So much of each group is verified before the store serves, in a fraction of a second. The scrub reads the rest. */
+    private static final long VERIFIED_AT_START_BYTES = 256L << 20;
+
     private static final String LOCATION = "site/rack/node";
     private static final long EXTENT_LIMIT = 64L << 20;
 
@@ -97,9 +100,7 @@ public final class CofferServer implements AutoCloseable {
             throws Exception {
         this.config = config;
         StoreDirectories directories = StoreDirectories.at(config.directories());
-        if (failedMetadata.equals(Optional.of(directories.first().path()))) {
-            directories.passOverFirst();
-        }
+        failedMetadata.ifPresent(directories::passOver);
         SecureRandom secure = new SecureRandom();
         boolean started = false;
         Optional<RootCredentials> madeRoot = Optional.empty();
@@ -219,6 +220,7 @@ public final class CofferServer implements AutoCloseable {
                     config.lifecycle().pace(),
                     config.backup());
 
+            meta.scrubber().start(config.storage().scrubPeriod());
             MetadataCopies copies = open(MetadataCopies.start(meta, directories, identity.cluster()));
             if (directories.isNew()) {
                 copies.awaitAll(FIRST_COPIES);
@@ -299,10 +301,10 @@ public final class CofferServer implements AutoCloseable {
         return why instanceof IOException && !NoSpaceException.isBehind(why);
     }
 
-    /** Whether the disk of the metadata in use has failed, and another directory has all of them. */
-    boolean canGoOnElsewhere() {
-        return failures(metadata).anyMatch(CofferServer::isOfDisk)
-                && metadata.copies().stream().anyMatch(copy -> copy.role() == CopySet.Role.COPY)
+    /** Whether the metadata in use are damaged or their disk has failed, and another directory has all of them. */
+    boolean canGoOnElsewhere() throws InterruptedException {
+        boolean failed = failures(metadata).anyMatch(CofferServer::isOfDisk);
+        return (failed ? metadata.hasCopy() : metadata.hasBetterCopy())
                 // Asked last: groups that are being closed look like failed ones.
                 && !closing;
     }
@@ -384,7 +386,7 @@ public final class CofferServer implements AutoCloseable {
         long complete = meta.copies().stream()
                 .filter(copy -> copy.role() != CopySet.Role.BEHIND)
                 .count();
-        return complete >= config.directories().size();
+        return complete >= config.directories().size() && !meta.isDamaged();
     }
 
     /** Opens the metadata in the first directory that has all of them and whose disk lets them be used. */
@@ -396,7 +398,19 @@ public final class CofferServer implements AutoCloseable {
         while (true) {
             String used = directories.first().path();
             try {
-                return lead(MetaServer.open(alone, directories.metadata(), WallClock.SYSTEM, Ticker.SYSTEM), used);
+                MetaServer meta =
+                        lead(MetaServer.open(alone, directories.metadata(), WallClock.SYSTEM, Ticker.SYSTEM), used);
+                if (!directories.isNew() && meta.hasCopy()) {
+                    meta.scrubber().scrubInUse(VERIFIED_AT_START_BYTES);
+                }
+                if (!meta.hasBetterCopy() || !directories.passOverFirst()) {
+                    return meta;
+                }
+                closeFailed(meta, used);
+                LOG.error(
+                        "the metadata in {} are damaged; those in {} are used",
+                        used,
+                        directories.first().path());
             } catch (AlreadyLockedException | UnknownVersionException e) {
                 throw e;
             } catch (IOException e) {

@@ -6,6 +6,7 @@ import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.MetaServer.GroupStatus;
 import io.coffer.metaserver.background.BackupHold;
 import io.coffer.metaserver.background.LifecycleTally;
+import io.coffer.metaserver.consensus.MetadataScrubber;
 import io.micrometer.core.instrument.Tags;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +27,10 @@ final class GroupFigures {
                     "coffer.metadata.stopped",
                     "1 when the group can't go on on this server, else 0",
                     group -> group.failure().isPresent() ? 1 : 0),
+            Figure.gauge(
+                    "coffer.metadata.damaged",
+                    "1 while files of the group are known to be damaged on this server, else 0",
+                    group -> group.damaged() ? 1 : 0),
             Figure.gauge(
                     "coffer.metadata.differs",
                     "1 when entries were found that changed something else here than on the group's leader, else 0",
@@ -147,6 +152,11 @@ final class GroupFigures {
                     "Data that were kept for the newest backup and deleted for lack of space",
                     BackupHold.Figures::givenUpBytes));
 
+    static final List<Figure<MetadataScrubber>> SCRUB = List.of(Figure.counter(
+            "coffer.metadata.scrubbed.bytes",
+            "Bytes of metadata and their copies that were read to find damage",
+            MetadataScrubber::scrubbedBytes));
+
     private final MetaServer meta;
 
     GroupFigures(MetaServer meta) {
@@ -155,6 +165,10 @@ final class GroupFigures {
 
     Map<Tags, LifecycleTally.Figures> lifecycle() {
         return meta.lifecycle().map(figures -> Map.of(Tags.empty(), figures)).orElse(Map.of());
+    }
+
+    Map<Tags, MetadataScrubber> scrubber() {
+        return Map.of(Tags.empty(), meta.scrubber());
     }
 
     Map<Tags, HeldOrphans> orphans() {

@@ -82,6 +82,7 @@ public final class Metrics implements AutoCloseable {
         add(figures::lifecycle, GroupFigures.LIFECYCLE);
         add(figures::orphans, GroupFigures.ORPHANS);
         add(figures::kept, GroupFigures.KEPT);
+        add(figures::scrubber, GroupFigures.SCRUB);
         one(meta::repairOutlook, RepairFigures.OUTLOOK);
     }
 

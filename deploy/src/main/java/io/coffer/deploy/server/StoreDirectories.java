@@ -2,6 +2,7 @@ package io.coffer.deploy.server;
 
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.metaserver.consensus.CopyChoice;
 import java.io.File;
@@ -112,8 +113,19 @@ final class StoreDirectories {
     private static Map<FileSystem, StoreDirectory> holders(List<StoreDirectory> used) throws StartException {
         Map<FileSystem, StoreDirectory> holders = new LinkedHashMap<>();
         StoreDirectory holder = null;
+        StartException damaged = null;
         for (StoreDirectory directory : used) {
-            if (directory.holdsMetadata() && !isForeign(directory)) {
+            boolean holds = false;
+            try {
+                holds = directory.holdsMetadata();
+            } catch (StartException e) {
+                if (!(e.getCause() instanceof DamagedFileException)) {
+                    throw e;
+                }
+                LOG.warn("{}", e.getMessage());
+                damaged = e;
+            }
+            if (holds && !isForeign(directory)) {
                 if (holder != null && !holder.identity().equals(directory.identity())) {
                     throw new StartException(holder.path() + " and " + directory.path()
                             + " have metadata of different stores: give the directories of one store");
@@ -121,6 +133,9 @@ final class StoreDirectories {
                 holder = directory;
                 holders.put(directory.existing(StoreDirectory.META), directory);
             }
+        }
+        if (holder == null && damaged != null) {
+            throw damaged;
         }
         if (holder == null) {
             throw new StartException(
@@ -183,11 +198,19 @@ final class StoreDirectories {
      * have been given up since. Returns false if there is none.
      */
     boolean passOverFirst() {
-        CopyChoice known = choice;
-        if (known == null) {
+        return passOver(first().path());
+    }
+
+    /** The same for the directory at a path. If it is not the first one, it only loses its place among the complete copies. */
+    boolean passOver(String path) {
+        if (choice == null) {
             return false;
         }
-        failed.add(known.complete().getFirst());
+        holders.forEach((metadata, directory) -> {
+            if (directory.path().equals(path)) {
+                failed.add(metadata);
+            }
+        });
         try {
             Optional<CopyChoice> others = CopyChoice.among(holders.keySet(), Objects.requireNonNull(cluster))
                     .without(failed);

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * then; whoever joins later starts empty and is taken in by the others.
  *
  * <p>A member that answers but has nothing of the group any more, because it lost its disk, must not vote as who it was: it is let go, and
- * taken in again like any other.
+ * taken in again like any other. So is a member with damaged files, as long as the group has an intact one.
  *
  * <p>A move may take minutes, as a new member receives the group's whole state. So groups move side by side, and a group that is slow has
  * its next move when it has ended this one.
@@ -209,7 +209,8 @@ final class GroupMembership implements Step {
             }
             Set<NodeId> now = new HashSet<>(group.members());
             now.removeIf(member -> leader.get().nodes().contains(member)
-                    && !leader.get().lagging().contains(member));
+                    && !leader.get().lagging().contains(member)
+                    && !look.isDamaged(member, group.id()));
             current.put(group.id(), now);
             boolean lasts = group.behind().containsAll(now) || now.equals(before.get(group.id()));
             if (lasts && !now.equals(Set.copyOf(group.behind()))) {

@@ -56,6 +56,11 @@ final class GroupWork {
         if (leader.isEmpty() || leader.get().leader().isEmpty() || !leader.get().stable()) {
             return false;
         }
+        NodeId leading = leader.get().leader().get();
+        boolean leaderIntact = !look.isDamaged(leading, group.id());
+        if (!leaderIntact && handOver(group, look, leader.get())) {
+            return true;
+        }
         List<NodeId> current = leader.get().nodes();
         for (NodeId wanted : group.members()) {
             if (!current.contains(wanted)) {
@@ -67,6 +72,13 @@ final class GroupWork {
         }
         for (NodeId node : current) {
             if (!group.members().contains(node)) {
+                return letGo(group, look, leader.get(), node);
+            }
+            if (leaderIntact && look.isDamaged(node, group.id()) && canSpare(look, leader.get(), node)) {
+                LOG.warn(
+                        "metaserver {} has damaged files of metadata group {}, which are replaced",
+                        node,
+                        group.id().value());
                 return letGo(group, look, leader.get(), node);
             }
         }
@@ -89,6 +101,13 @@ final class GroupWork {
 
     private boolean takeIn(MetadataGroup group, HostedGroups look, MemberStatus leader, NodeId node)
             throws MetadataUnavailableException, InterruptedException {
+        if (look.isDamaged(node, group.id())) {
+            if (look.isDamaged(leader.leader().orElseThrow(), group.id())) {
+                // The leader's files are no better, and these may be intact where the leader's are not.
+                return false;
+            }
+            host(look, node).drop(group.id());
+        }
         LOG.info("metadata group {} takes {} in", group.id().value(), node);
         host(look, node).host(group.id(), false);
         List<Peer> members = new ArrayList<>(leader.members());
@@ -115,13 +134,7 @@ final class GroupWork {
             throws MetadataUnavailableException, InterruptedException {
         NodeId leading = leader.leader().orElseThrow();
         if (node.equals(leading)) {
-            Optional<NodeId> heir = group.members().stream()
-                    .filter(member -> look.isThere(member) && !leader.lagging().contains(member))
-                    .findFirst();
-            if (heir.isPresent()) {
-                host(look, leading).transfer(group.id(), heir.get());
-            }
-            return heir.isPresent();
+            return handOver(group, look, leader);
         }
         LOG.info("metadata group {} lets {} go", group.id().value(), node);
         host(look, leading)
@@ -131,6 +144,32 @@ final class GroupWork {
                                 .filter(peer -> !peer.node().equals(node))
                                 .toList());
         return true;
+    }
+
+    /** Moves the leadership to an intact member that is up to date; false if there is none. */
+    private boolean handOver(MetadataGroup group, HostedGroups look, MemberStatus leader)
+            throws MetadataUnavailableException, InterruptedException {
+        Optional<NodeId> heir = group.members().stream()
+                .filter(member -> leader.nodes().contains(member)
+                        && isCurrent(look, leader, member)
+                        && !look.isDamaged(member, group.id()))
+                .findFirst();
+        if (heir.isPresent()) {
+            host(look, leader.leader().orElseThrow()).transfer(group.id(), heir.get());
+        }
+        return heir.isPresent();
+    }
+
+    /** Whether the other members would have a majority among themselves. */
+    private static boolean canSpare(HostedGroups look, MemberStatus leader, NodeId node) {
+        long working = leader.nodes().stream()
+                .filter(member -> !member.equals(node) && isCurrent(look, leader, member))
+                .count();
+        return working > (leader.nodes().size() - 1) / 2;
+    }
+
+    private static boolean isCurrent(HostedGroups look, MemberStatus leader, NodeId member) {
+        return look.isThere(member) && !leader.lagging().contains(member);
     }
 
     /** Servers that have what was a member of the group once. */
@@ -159,9 +198,8 @@ final class GroupWork {
             throws MetadataUnavailableException, InterruptedException {
         NodeId leading = leader.leader().orElseThrow();
         Optional<NodeId> able = group.members().stream()
-                .filter(member -> look.isThere(member)
-                        && !look.isTight(member)
-                        && !leader.lagging().contains(member))
+                .filter(member ->
+                        isCurrent(look, leader, member) && !look.isTight(member) && !look.isDamaged(member, group.id()))
                 .findFirst();
         if (able.isEmpty() || able.get().equals(leading)) {
             return false;

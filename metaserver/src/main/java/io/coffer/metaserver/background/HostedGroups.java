@@ -25,6 +25,13 @@ record HostedGroups(ClusterMap map, Map<NodeId, GroupHost.Status> hosted) {
         return there != null && there.tight();
     }
 
+    /** Whether a metaserver has found damage in its member of a group. */
+    boolean isDamaged(NodeId node, GroupId group) {
+        GroupHost.Status there = hosted.get(node);
+        return there != null
+                && there.members().stream().anyMatch(status -> status.group().equals(group) && status.damaged());
+    }
+
     /** Whether a metaserver answers, and has nothing of a group. */
     boolean lacks(NodeId node, GroupId group) {
         GroupHost.Status there = hosted.get(node);

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.consensus;
 
+import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.NoSpaceException;
 import java.io.IOException;
@@ -14,7 +15,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Copies a checkpoint of a group to the group's directory on another disk. Files that an older checkpoint there has already are linked: of a state
- * of many gigabytes, little changes between two checkpoints.
+ * of many gigabytes, little changes between two checkpoints. Each file is verified before it is copied, and the older checkpoints stay if one is damaged.
  */
 final class CheckpointCopy {
     /** Tables and bodies never change once they are written; RocksDB writes to the other files, which are small. */
@@ -24,17 +25,20 @@ final class CheckpointCopy {
 
     private final FileSystem from;
     private final FileSystem to;
+    private final StateCheck check;
     private final BooleanSupplier goesOn;
     private final boolean known;
 
     /**
+     * @param check verifies the files in {@code from}
      * @param goesOn asked before each file; false when nothing may be changed in {@code to} any more, as somebody else may use it next
      * @param known whether what {@code to} has is an earlier checkpoint of the same state. Files are told apart by their ends then; otherwise all of
      *     their bytes are compared, as they may be from another store, or from a time when this one was used without the others
      */
-    CheckpointCopy(FileSystem from, FileSystem to, BooleanSupplier goesOn, boolean known) {
+    CheckpointCopy(FileSystem from, FileSystem to, StateCheck check, BooleanSupplier goesOn, boolean known) {
         this.from = from;
         this.to = to;
+        this.check = check;
         this.goesOn = goesOn;
         this.known = known;
     }
@@ -95,6 +99,10 @@ final class CheckpointCopy {
             for (Path directory : older) {
                 Path candidate = directory.resolve(name);
                 if (Files.isRegularFile(candidate) && areEqual(candidate, source)) {
+                    if (!known) {
+                        // Both may have the same damage.
+                        check.verifyFile(source.toString());
+                    }
                     if (!candidate.equals(target)) {
                         Files.deleteIfExists(target);
                         Files.createLink(target, candidate);
@@ -103,6 +111,7 @@ final class CheckpointCopy {
                 }
             }
         }
+        check.verifyFile(source.toString());
         Path part = target.resolveSibling(name + UNFINISHED);
         Files.copy(source, part, StandardCopyOption.REPLACE_EXISTING);
         try (FileChannel channel = FileChannel.open(part, StandardOpenOption.WRITE)) {
@@ -112,10 +121,17 @@ final class CheckpointCopy {
     }
 
     private boolean areEqual(Path one, Path other) throws IOException {
-        return Files.size(one) == Files.size(other)
-                && (known
-                        ? CheckpointOffers.markOf(one).equals(CheckpointOffers.markOf(other))
-                        : Files.mismatch(one, other) < 0);
+        try {
+            return Files.size(one) == Files.size(other)
+                    && (known
+                            ? CheckpointOffers.markOf(one).equals(CheckpointOffers.markOf(other))
+                            : Files.mismatch(one, other) < 0);
+        } catch (IOException e) {
+            if (DamagedFileException.isBadSector(e)) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     private static Path real(FileSystem files, String path) throws IOException {

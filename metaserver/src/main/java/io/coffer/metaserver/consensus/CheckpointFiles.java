@@ -41,11 +41,18 @@ final class CheckpointFiles {
      * Returns when the member has stored all files.
      *
      * @param offer what the member was asked before, and answered
+     * @param check verifies each file before its first part is sent
      * @param wanted whether to go on
      */
-    static void send(Channel member, InstallSnapshotRequestProto offer, List<FileInfo> files, BooleanSupplier wanted)
+    static void send(
+            Channel member,
+            InstallSnapshotRequestProto offer,
+            List<FileInfo> files,
+            StateCheck check,
+            BooleanSupplier wanted)
             throws IOException {
         for (FileInfo file : files) {
+            check.verifyFile(file.getPath().toString());
             try (FileChannel source = FileChannel.open(file.getPath(), StandardOpenOption.READ)) {
                 long length = source.size();
                 long offset = 0;

@@ -79,9 +79,11 @@ final class CheckpointOffers {
     /**
      * Returns when the member has all files but the last. Throws if it can't take the checkpoint.
      *
+     * @param check verifies every file that is sent, here or by Ratis
      * @param wanted whether the member is still to have it
      */
-    Accepted offer(RaftGroupId group, RaftPeer member, SnapshotInfo checkpoint, BooleanSupplier wanted)
+    Accepted offer(
+            RaftGroupId group, RaftPeer member, SnapshotInfo checkpoint, StateCheck check, BooleanSupplier wanted)
             throws IOException {
         String transfer = OFFERED + UUID.randomUUID();
         InstallSnapshotRequestProto offer = InstallSnapshotRequestProto.newBuilder()
@@ -107,11 +109,15 @@ final class CheckpointOffers {
                     checkpoint.getTermIndex(),
                     files.size(),
                     files.stream().mapToLong(FileInfo::getFileSize).sum());
-            CheckpointFiles.send(channel, offer, files.subList(0, files.size() - 1), wanted);
+            CheckpointFiles.send(channel, offer, files.subList(0, files.size() - 1), check, wanted);
+            check.verifyFile(files.getLast().getPath().toString());
             return new Accepted(
                     transfer, new FileListSnapshotInfo(List.of(files.getLast()), checkpoint.getTermIndex()));
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+                for (FileInfo file : checkpoint.getFiles()) {
+                    check.verifyFile(file.getPath().toString());
+                }
                 return new Accepted(UUID.randomUUID().toString(), checkpoint);
             }
             throw new IOException(e.getStatus().toString(), e);

@@ -150,6 +150,17 @@ final class Checkpoints implements StateMachineStorage {
         directory.syncDirectory(path);
     }
 
+    /** Where a checkpoint is on its disk. */
+    String realPath(LogPosition at) throws IOException {
+        return real(path(at));
+    }
+
+    /** The same of each of its files. */
+    List<String> files(LogPosition at) throws IOException {
+        String directory = realPath(at);
+        return group.list(path(at)).stream().map(name -> directory + "/" + name).toList();
+    }
+
     private String real(String path) throws IOException {
         return group.realPath(path).orElseThrow(() -> new IOException("a group's directory must be on a real disk"));
     }

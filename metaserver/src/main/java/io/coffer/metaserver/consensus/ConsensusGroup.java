@@ -2,6 +2,7 @@ package io.coffer.metaserver.consensus;
 
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.client.impl.OrderedAsync;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -92,7 +94,7 @@ public final class ConsensusGroup implements Proposer {
         this.alone = alone;
         this.kept = kept;
         this.copies = copies;
-        copies.opened(division.getRaftLog(), machine.retention());
+        copies.opened(division.getRaftLog(), machine.retention(), machine.integrity());
     }
 
     public GroupId id() {
@@ -125,6 +127,50 @@ public final class ConsensusGroup implements Proposer {
         return state.isClosingOrClosed() || state == LifeCycle.State.EXCEPTION
                 ? Optional.of(new IOException("Raft has closed it: the log tells why"))
                 : Optional.empty();
+    }
+
+    /** The damage that a read, a scrub or a copy has found in this member's files. The member goes on as far as it can. */
+    public Optional<DamagedFileException> damage() {
+        return machine.integrity().damage();
+    }
+
+    /** Verifies files of this member, or files that share their contents with them. Damage counts as the member's. */
+    public StateCheck check() {
+        return machine.integrity();
+    }
+
+    /** Reads the state, the newest checkpoint and the log. {@link #damage} tells the result. */
+    public void scrub(ScrubPace pace) throws IOException {
+        if (failure().isPresent()) {
+            return;
+        }
+        GroupIntegrity integrity = machine.integrity();
+        Optional<DamagedFileException> before = integrity.damage();
+        AtomicBoolean complete = new AtomicBoolean(true);
+        GroupScrub scrub = new GroupScrub(machine.directory(), integrity.check(), bytes -> {
+            boolean admitted = pace.admits(bytes);
+            complete.compareAndSet(true, admitted);
+            return admitted;
+        });
+        RaftLog log = division.getRaftLog();
+        try {
+            scrub.verifyState(machine::stateFiles);
+            scrub.verifyCheckpoint();
+            scrub.verifyLog(() -> Math.min(log.getFlushIndex(), log.getLastCommittedIndex()), alone ? self : null);
+            if (complete.get() && failure().isEmpty()) {
+                before.ifPresent(integrity::clear);
+            }
+        } catch (DamagedFileException e) {
+            // The files of a member that was dropped meanwhile are being deleted.
+            if (failure().isEmpty()) {
+                integrity.report(e);
+            }
+        }
+    }
+
+    /** Reads the copies in other directories. When this returns, a damaged one does not count as complete any more. */
+    public void scrubCopies(ScrubPace pace) throws InterruptedException {
+        copies.scrub(machine.integrity().check(), self, pace);
     }
 
     /** The last entry applied here. */
@@ -272,7 +318,14 @@ public final class ConsensusGroup implements Proposer {
         if (!division.getInfo().getLifeCycleState().isRunning()) {
             return;
         }
-        boolean taken = machine.takeCheckpoint();
+        boolean taken;
+        try {
+            taken = machine.takeCheckpoint();
+        } catch (IOException e) {
+            // A compaction may have met damage, after which the state writes nothing.
+            machine.integrity().report(e);
+            throw e;
+        }
         if (!taken && machine.checkpointIndex() < 0) {
             return;
         }
@@ -313,7 +366,8 @@ public final class ConsensusGroup implements Proposer {
                 members,
                 appliedIndex(),
                 configuration.getPreviousPeers().isEmpty() && changes.get() == 0,
-                lagging(members));
+                lagging(members),
+                damage().isPresent());
     }
 
     /** How it is, in figures. */

@@ -42,6 +42,15 @@ record CopyRecord(UUID directory, long generation, SortedSet<UUID> members) {
                 : Optional.empty();
     }
 
+    /** The same, but a damaged record counts as none. */
+    static Optional<CopyRecord> readIntact(FileSystem directory) throws IOException {
+        if (!directory.exists(FILE)) {
+            return Optional.empty();
+        }
+        String text = new String(directory.readSmall(FILE, MAX_BYTES), StandardCharsets.UTF_8);
+        return FORM.matcher(text).matches() ? Optional.of(decode(text)) : Optional.empty();
+    }
+
     /**
      * Writes it durably. A full disk has room for no second file: there, one that says that its directory lacks something is written over the old
      * one, or the directory would still be believed. Half of it would be no record, and not be believed either.

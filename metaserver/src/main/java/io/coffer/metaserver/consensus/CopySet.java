@@ -1,27 +1,20 @@
 package io.coffer.metaserver.consensus;
 
-import io.coffer.common.concurrent.Threads;
 import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.io.FileSystem;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,14 +30,13 @@ import org.slf4j.LoggerFactory;
 public final class CopySet implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(CopySet.class);
     private static final String LOCK = "lock";
-    private static final String GONE = "its files aren't there";
     private static final Duration CATCHING_UP = Duration.ofMillis(5);
 
     private final RaftSettings settings;
-    private final Directory live;
+    private final CopyDirectory live;
 
     // Guarded by this.
-    private final List<Directory> others = new ArrayList<>();
+    private final List<CopyDirectory> others = new ArrayList<>();
     private final Map<String, GroupCopies> groups = new LinkedHashMap<>();
     private long generation;
 
@@ -74,91 +66,7 @@ public final class CopySet implements Closeable {
         void write(FileSystem directory) throws IOException;
     }
 
-    /** A directory of the set. What changes is guarded by the set. */
-    private static final class Directory {
-        private final FileSystem files;
-        private final UUID id;
-        private final FileSystem.Lock lock;
-
-        /** By the names of their groups. */
-        private final Map<String, GroupCopier> copiers = new LinkedHashMap<>();
-
-        private final Set<GroupCopier> inStep = new HashSet<>();
-        private boolean member;
-        private String problem = "";
-
-        /** How many records were to be written, and which of them was the last that is. */
-        private final AtomicLong records = new AtomicLong();
-
-        private long lastRecord;
-
-        Directory(FileSystem files, UUID id, FileSystem.Lock lock, boolean member) {
-            this.files = files;
-            this.id = id;
-            this.lock = lock;
-            this.member = member;
-        }
-
-        String path() {
-            return CopyChoice.pathOf(files);
-        }
-
-        /** Whether it is where it was: an unmounted disk leaves an empty directory, or that of the disk below. */
-        boolean isThere() throws IOException {
-            return CopyRecord.read(files)
-                    .filter(record -> record.directory().equals(id))
-                    .isPresent();
-        }
-
-        /**
-         * Writes a record, unless a later one is there already. Gives up when the disk hangs, as others wait for this.
-         *
-         * @param known whether it has one: where a disk isn't mounted any more, none is written
-         */
-        void write(CopyRecord record, boolean known) throws IOException {
-            FutureTask<Void> writing = writing(record, known);
-            start(writing);
-            try {
-                writing.get(Limits.COPY_PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
-            } catch (ExecutionException e) {
-                Throwable cause = e.getCause();
-                Throwable why = cause == null ? e : cause;
-                throw new IOException(String.valueOf(why.getMessage()), why);
-            } catch (TimeoutException e) {
-                throw new IOException("its disk doesn't answer", e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException("interrupted", e);
-            }
-        }
-
-        /** The same without waiting for the disk, which may fail. */
-        void tell(CopyRecord record) {
-            start(writing(record, true));
-        }
-
-        private static void start(FutureTask<Void> writing) {
-            Threads.PLATFORM.unstarted("copy-record", writing).start();
-        }
-
-        private FutureTask<Void> writing(CopyRecord record, boolean known) {
-            long number = records.incrementAndGet();
-            return new FutureTask<>(() -> {
-                synchronized (records) {
-                    if (known && !isThere()) {
-                        throw new IOException(GONE);
-                    }
-                    if (number > lastRecord) {
-                        record.write(files);
-                        lastRecord = number;
-                    }
-                }
-                return null;
-            });
-        }
-    }
-
-    private CopySet(RaftSettings settings, Directory live) {
+    private CopySet(RaftSettings settings, CopyDirectory live) {
         this.settings = settings;
         this.live = live;
     }
@@ -209,10 +117,10 @@ public final class CopySet implements Closeable {
     }
 
     private static long generationOf(FileSystem directory) throws IOException {
-        return CopyRecord.read(directory).map(CopyRecord::generation).orElse(0L);
+        return CopyRecord.readIntact(directory).map(CopyRecord::generation).orElse(0L);
     }
 
-    private static Directory set(FileSystem directory, boolean member) throws IOException {
+    private static CopyDirectory set(FileSystem directory, boolean member) throws IOException {
         directory.createDirectories("");
         FileSystem.Lock lock;
         try {
@@ -221,9 +129,9 @@ public final class CopySet implements Closeable {
             throw new AlreadyLockedException("the metadata directory " + CopyChoice.pathOf(directory));
         }
         try {
-            Optional<UUID> known = CopyRecord.read(directory).map(CopyRecord::directory);
+            Optional<UUID> known = CopyRecord.readIntact(directory).map(CopyRecord::directory);
             // One that is filled anew is another one: what it had may have come from a directory that is a member.
-            return new Directory(directory, known.filter(id -> member).orElseGet(UUID::randomUUID), lock, member);
+            return new CopyDirectory(directory, known.filter(id -> member).orElseGet(UUID::randomUUID), lock, member);
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
@@ -236,7 +144,7 @@ public final class CopySet implements Closeable {
     }
 
     /** The copies of a group that is about to be opened in the live directory. */
-    GroupCopies of(String name) throws IOException {
+    GroupCopies of(String name, RaftPeerId self) throws IOException {
         List<GroupCopier> former;
         synchronized (this) {
             former = others.stream()
@@ -249,9 +157,14 @@ public final class CopySet implements Closeable {
             }
         }
         synchronized (this) {
+            if (others.stream().anyMatch(other -> other.member)) {
+                // Ratis would find no leader with these damaged, and not say why.
+                FileSystem group = live.files.subdirectory(pathOf(name));
+                GroupVotes.verify(group, StoredGroups.lastTerm(group), self);
+            }
             GroupCopies copies = new GroupCopies();
             groups.put(name, copies);
-            for (Directory other : List.copyOf(others)) {
+            for (CopyDirectory other : List.copyOf(others)) {
                 GroupCopier copier = copier(name, other);
                 if (other.member) {
                     try {
@@ -275,7 +188,7 @@ public final class CopySet implements Closeable {
         return RaftNode.DIRECTORY + "/" + group;
     }
 
-    private GroupCopier copier(String name, Directory other) {
+    private GroupCopier copier(String name, CopyDirectory other) {
         return new GroupCopier(
                 "copy-" + name.substring(name.length() - 2) + "-" + others.indexOf(other),
                 live.files.subdirectory(pathOf(name)),
@@ -289,7 +202,7 @@ public final class CopySet implements Closeable {
      * something. Call before anything is acknowledged.
      */
     public void begin() throws IOException {
-        List<Directory> members;
+        List<CopyDirectory> members;
         synchronized (this) {
             members = others.stream().filter(other -> other.member).toList();
         }
@@ -298,7 +211,7 @@ public final class CopySet implements Closeable {
     }
 
     /** An earlier release may have written to the live directory alone: only who has that, too, is a member. */
-    private void awaitEverything(Directory member) {
+    private void awaitEverything(CopyDirectory member) {
         long since = System.nanoTime();
         while (lacksSomething(member)) {
             if (System.nanoTime() - since > Limits.COPY_PATIENCE.toNanos()) {
@@ -311,7 +224,7 @@ public final class CopySet implements Closeable {
         }
     }
 
-    private synchronized boolean lacksSomething(Directory member) {
+    private synchronized boolean lacksSomething(CopyDirectory member) {
         return member.member && !member.copiers.values().stream().allMatch(GroupCopier::hasEverything);
     }
 
@@ -321,14 +234,14 @@ public final class CopySet implements Closeable {
             return; // one that was always alone
         }
         write();
-        for (Directory other : others) {
+        for (CopyDirectory other : others) {
             if (!other.member) {
                 fill(other);
             }
         }
     }
 
-    private void fill(Directory directory) {
+    private void fill(CopyDirectory directory) {
         try {
             directory.write(record(directory), false);
         } catch (IOException e) {
@@ -343,7 +256,7 @@ public final class CopySet implements Closeable {
         });
     }
 
-    private CopyRecord record(Directory of) {
+    private CopyRecord record(CopyDirectory of) {
         SortedSet<UUID> members = new TreeSet<>(List.of(live.id));
         others.stream().filter(other -> other.member).forEach(member -> members.add(member.id));
         return new CopyRecord(of.id, generation, members);
@@ -360,7 +273,7 @@ public final class CopySet implements Closeable {
             generation--;
             throw e;
         }
-        for (Directory other : others) {
+        for (CopyDirectory other : others) {
             if (other.member) {
                 try {
                     other.write(record(other), true);
@@ -380,14 +293,14 @@ public final class CopySet implements Closeable {
      */
     public void keepIn(FileSystem directory, Claim claim) throws IOException {
         String path = CopyChoice.pathOf(directory);
-        Directory known = known(path);
+        CopyDirectory known = known(path);
         // Asked without the lock: its disk may hang.
         if (live.path().equals(path) || known != null && known.isThere()) {
             return;
         }
         if (known != null) {
             synchronized (this) {
-                drop(known, new IOException(GONE));
+                drop(known, new IOException(CopyDirectory.GONE));
                 if (known.member) {
                     return;
                 }
@@ -405,7 +318,7 @@ public final class CopySet implements Closeable {
             }
             known.lock.close();
         }
-        Directory added = set(directory, false);
+        CopyDirectory added = set(directory, false);
         try {
             CopyRecord record;
             synchronized (this) {
@@ -428,11 +341,12 @@ public final class CopySet implements Closeable {
 
     /** Gives up the copies that aren't where they were: what is written to a file that was deleted is nowhere. */
     public void dropMissing() {
-        List<Directory> all;
+        repairRecords();
+        List<CopyDirectory> all;
         synchronized (this) {
             all = List.copyOf(others);
         }
-        for (Directory other : all) {
+        for (CopyDirectory other : all) {
             try {
                 if (other.isThere()) {
                     continue;
@@ -442,13 +356,40 @@ public final class CopySet implements Closeable {
             }
             synchronized (this) {
                 if (other.member) {
-                    drop(other, new IOException(GONE));
+                    drop(other, new IOException(CopyDirectory.GONE));
                 }
             }
         }
     }
 
-    private synchronized @Nullable Directory known(String path) {
+    /** A record has no checksum, so each is compared with what was written. A damaged one would have the next start pass over a member. */
+    private void repairRecords() {
+        Map<CopyDirectory, CopyRecord> written = new LinkedHashMap<>();
+        synchronized (this) {
+            written.put(live, record(live));
+            others.stream().filter(other -> other.member).forEach(member -> written.put(member, record(member)));
+        }
+        written.forEach((directory, record) -> {
+            try {
+                // Read without the lock, because its disk may hang.
+                if (directory.files.exists(CopyRecord.FILE)
+                        && !CopyRecord.readIntact(directory.files).equals(Optional.of(record))) {
+                    rewrite(directory, record);
+                }
+            } catch (IOException e) {
+                LOG.debug("the record in {} can't be verified", directory.path(), e);
+            }
+        });
+    }
+
+    private synchronized void rewrite(CopyDirectory directory, CopyRecord expected) throws IOException {
+        if (begun && expected.generation() == generation) {
+            LOG.warn("the file '{}' in {} is damaged", CopyRecord.FILE, directory.path());
+            write();
+        }
+    }
+
+    private synchronized @Nullable CopyDirectory known(String path) {
         return others.stream()
                 .filter(other -> other.path().equals(path))
                 .findFirst()
@@ -458,9 +399,9 @@ public final class CopySet implements Closeable {
     private final GroupCopier.Owner owner = new GroupCopier.Owner() {
         @Override
         public void requireFillable(GroupCopier copier) throws IOException {
-            Directory directory = directoryOf(copier);
+            CopyDirectory directory = directoryOf(copier);
             if (directory == null || !directory.isThere()) {
-                throw new IOException(GONE);
+                throw new IOException(CopyDirectory.GONE);
             }
             CopyRecord record;
             synchronized (CopySet.this) {
@@ -474,9 +415,9 @@ public final class CopySet implements Closeable {
 
         @Override
         public void inStep(GroupCopier copier) throws IOException {
-            Directory directory = directoryOf(copier);
+            CopyDirectory directory = directoryOf(copier);
             if (directory != null && !directory.isThere()) {
-                throw new IOException(GONE);
+                throw new IOException(CopyDirectory.GONE);
             }
             CopySet.this.inStep(copier);
         }
@@ -484,7 +425,7 @@ public final class CopySet implements Closeable {
         @Override
         public void failed(GroupCopier copier, Throwable why) {
             synchronized (CopySet.this) {
-                Directory directory = directoryOf(copier);
+                CopyDirectory directory = directoryOf(copier);
                 if (directory == null) {
                     copier.end();
                 } else {
@@ -494,7 +435,7 @@ public final class CopySet implements Closeable {
         }
     };
 
-    private synchronized @Nullable Directory directoryOf(GroupCopier copier) {
+    private synchronized @Nullable CopyDirectory directoryOf(GroupCopier copier) {
         return others.stream()
                 .filter(other -> other.copiers.containsValue(copier))
                 .findFirst()
@@ -502,7 +443,7 @@ public final class CopySet implements Closeable {
     }
 
     private synchronized void inStep(GroupCopier copier) {
-        Directory directory = directoryOf(copier);
+        CopyDirectory directory = directoryOf(copier);
         if (directory == null || !copier.isWaitedFor()) {
             return;
         }
@@ -531,7 +472,7 @@ public final class CopySet implements Closeable {
     }
 
     /** Goes on without a directory, once all others know it. */
-    private void drop(Directory directory, Throwable why) {
+    private void drop(CopyDirectory directory, Throwable why) {
         noteProblem(directory, why);
         if (directory.member) {
             directory.member = false;
@@ -554,7 +495,7 @@ public final class CopySet implements Closeable {
         directory.copiers.values().forEach(GroupCopier::dismiss);
     }
 
-    private static void noteProblem(Directory directory, Throwable why) {
+    private static void noteProblem(CopyDirectory directory, Throwable why) {
         String problem = String.valueOf(why.getMessage());
         if (!problem.equals(directory.problem)) {
             LOG.warn("{} has no copy of the metadata now: {}", directory.path(), problem);
@@ -565,7 +506,7 @@ public final class CopySet implements Closeable {
     /** All directories, the live one first. */
     public synchronized List<Status> status() {
         List<Status> all = new ArrayList<>(List.of(new Status(live.path(), Role.LIVE, "")));
-        for (Directory other : others) {
+        for (CopyDirectory other : others) {
             all.add(new Status(
                     other.path(), other.member ? Role.COPY : Role.BEHIND, other.member ? "" : other.problem));
         }
@@ -575,11 +516,11 @@ public final class CopySet implements Closeable {
     /** Ends the copies; call when the groups are closed, so that they have everything. */
     @Override
     public void close() throws IOException {
-        List<Directory> all;
+        List<CopyDirectory> all;
         synchronized (this) {
             all = new ArrayList<>(others);
         }
-        for (Directory other : all) {
+        for (CopyDirectory other : all) {
             if (ended(other)) {
                 other.lock.close();
             }
@@ -587,7 +528,7 @@ public final class CopySet implements Closeable {
         live.lock.close();
     }
 
-    private static boolean ended(Directory directory) {
+    private static boolean ended(CopyDirectory directory) {
         boolean ended = true;
         for (GroupCopier copier : directory.copiers.values()) {
             ended &= copier.close();

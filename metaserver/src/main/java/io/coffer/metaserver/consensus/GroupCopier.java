@@ -1,11 +1,12 @@
 package io.coffer.metaserver.consensus;
 
+import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.FileSystem;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -29,14 +30,6 @@ import org.slf4j.LoggerFactory;
  */
 final class GroupCopier implements Retention.Member {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCopier.class);
-
-    /** Term, vote and members of a group. */
-    private static final List<String> VOTES = List.of(StoredGroups.TERM_AND_VOTE, StoredGroups.MEMBERS);
-
-    static final int MAX_VOTES_BYTES = 1 << 20;
-
-    /** The state of a group that was live here once. */
-    private static final String STATE = "store";
 
     /** Entries that are stored with one sync; about as many as the group has under way. */
     private static final int BATCH = Limits.PENDING_ENTRIES;
@@ -67,7 +60,11 @@ final class GroupCopier implements Retention.Member {
     private @Nullable LogCopy resumed;
 
     private volatile @Nullable RaftLog log;
+    private volatile @Nullable GroupIntegrity liveIntegrity;
     private volatile boolean closing;
+
+    /** What a scrub has found in the copy, until it is filled again. */
+    private volatile @Nullable DamagedFileException damage;
 
     /** Why it has ended by itself. */
     private volatile @Nullable LiveLogException ended;
@@ -152,7 +149,7 @@ final class GroupCopier implements Retention.Member {
                     throw new IOException("its log has a gap behind entry " + (last + i));
                 }
             }
-            addToLive(missing, votesOf(target));
+            addToLive(missing, GroupVotes.read(target));
         }
         LogCopy found = LogCopy.open(logOf(target), settings);
         if (found.last() == null) {
@@ -212,7 +209,7 @@ final class GroupCopier implements Retention.Member {
                 shorter.append(entry);
             }
             shorter.sync();
-            write(votes, live);
+            GroupVotes.write(votes, live);
         } catch (IOException e) {
             throw new LiveLogException(e);
         }
@@ -223,7 +220,8 @@ final class GroupCopier implements Retention.Member {
     }
 
     /** Begins; the live log is open. */
-    void start(RaftLog opened) {
+    void start(RaftLog opened, GroupIntegrity integrity) {
+        liveIntegrity = integrity;
         log = opened;
         thread.start();
     }
@@ -279,6 +277,30 @@ final class GroupCopier implements Retention.Member {
     /** Whether no entry is applied that isn't here. */
     boolean isWaitedFor() {
         return waitedFor && !retired;
+    }
+
+    /** Whether it has everything, and goes on. */
+    boolean isFollowing() {
+        return isWaitedFor() && !closing;
+    }
+
+    FileSystem target() {
+        return target;
+    }
+
+    /** The last entry that is on its disk. */
+    long stored() {
+        return stored;
+    }
+
+    /** Has its thread give the copy up and fill it again. */
+    void damaged(DamagedFileException found) {
+        damage = found;
+        wake();
+    }
+
+    boolean isDamaged() {
+        return damage != null;
     }
 
     /** Nothing is acknowledged any more that isn't here already. */
@@ -397,6 +419,7 @@ final class GroupCopier implements Retention.Member {
                 return liveLog().get(index);
             } catch (RaftLogIOException | RuntimeException e) {
                 if (System.nanoTime() - since > RETRY.toNanos()) {
+                    Objects.requireNonNull(liveIntegrity).report(e);
                     throw new LiveLogException(e);
                 }
                 LockSupport.parkNanos(this, READ_PAUSE.toNanos());
@@ -406,7 +429,7 @@ final class GroupCopier implements Retention.Member {
 
     private Map<String, byte[]> liveVotes() throws LiveLogException {
         try {
-            return votesOf(live);
+            return GroupVotes.read(live);
         } catch (IOException e) {
             throw new LiveLogException(e);
         }
@@ -436,7 +459,8 @@ final class GroupCopier implements Retention.Member {
         answered = System.nanoTime();
         has = LogPosition.NONE.index();
         stored = LogPosition.NONE.index();
-        target.deleteRecursively(STATE);
+        damage = null;
+        target.deleteRecursively(StateDirectory.NAME);
         LogCopy copy = LogCopy.empty(logOf(target), settings);
         if (!copyCheckpoint(true)) {
             target.deleteRecursively(Checkpoints.DIRECTORY);
@@ -463,7 +487,9 @@ final class GroupCopier implements Retention.Member {
             Optional<LogPosition> newest = new Checkpoints(live).newest();
             if (newest.isPresent() && newest.get().index() > checkpoint) {
                 receives = newest.get().index();
-                new CheckpointCopy(live, target, this::goesOn, !anew).copy(newest.get());
+                GroupIntegrity integrity = Objects.requireNonNull(liveIntegrity);
+                integrity.verifyStructure(new Checkpoints(live), newest.get());
+                new CheckpointCopy(live, target, integrity, this::goesOn, !anew).copy(newest.get());
                 checkpoint = newest.get().index();
             }
             return newest.isPresent();
@@ -478,31 +504,17 @@ final class GroupCopier implements Retention.Member {
         return !closing;
     }
 
-    /** Term, vote and members of a group: without these files its directory counts as empty. */
-    private static Map<String, byte[]> votesOf(FileSystem group) throws IOException {
-        Map<String, byte[]> votes = new LinkedHashMap<>();
-        for (String name : VOTES) {
-            String path = RaftStorageDirectory.CURRENT_DIR_NAME + "/" + name;
-            if (group.exists(path)) {
-                votes.put(path, group.readSmall(path, MAX_VOTES_BYTES));
-            }
-        }
-        return votes;
-    }
-
-    private static void write(Map<String, byte[]> votes, FileSystem group) throws IOException {
-        for (Map.Entry<String, byte[]> file : votes.entrySet()) {
-            group.replace(file.getKey(), file.getValue());
-        }
-    }
-
     private void follow(LogCopy copy) throws IOException, LiveLogException {
         // A state of its own, from when the group was live here, would need entries that are purged.
-        target.deleteRecursively(STATE);
+        target.deleteRecursively(StateDirectory.NAME);
         long purged = LogPosition.NONE.index();
         long term = -1;
         long joinsAt = Long.MAX_VALUE;
         while (goesOn()) {
+            DamagedFileException found = damage;
+            if (found != null) {
+                throw found;
+            }
             if (copy.next() < liveIndex(RaftLog::getStartIndex)) {
                 throw new IOException("it lacks entries that the log has no more");
             }
@@ -511,7 +523,7 @@ final class GroupCopier implements Retention.Member {
             while (count < BATCH && (entry = liveEntry(copy.next())) != null) {
                 if (entry.getTerm() != term) {
                     // Before any entry of that term.
-                    write(liveVotes(), target);
+                    GroupVotes.write(liveVotes(), target);
                     term = entry.getTerm();
                 }
                 copy.append(entry);

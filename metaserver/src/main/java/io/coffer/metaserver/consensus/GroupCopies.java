@@ -3,6 +3,7 @@ package io.coffer.metaserver.consensus;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ final class GroupCopies {
     // Guarded by this.
     private @Nullable RaftLog log;
     private @Nullable Retention retention;
+    private @Nullable GroupIntegrity integrity;
 
     synchronized void add(GroupCopier copier) {
         copiers.add(copier);
@@ -27,16 +29,17 @@ final class GroupCopies {
     }
 
     /** The group's log can be read from now on. */
-    synchronized void opened(RaftLog opened, Retention retained) {
+    synchronized void opened(RaftLog opened, Retention retained, GroupIntegrity ofLive) {
+        integrity = ofLive;
         log = opened;
         retention = retained;
         copiers.forEach(this::begin);
     }
 
     private void begin(GroupCopier copier) {
-        if (log != null && retention != null) {
+        if (log != null && retention != null && integrity != null) {
             retention.add(copier);
-            copier.start(log);
+            copier.start(log, integrity);
         }
     }
 
@@ -55,6 +58,13 @@ final class GroupCopies {
     void awaitStored(long index) throws IOException {
         for (GroupCopier copier : copiers) {
             copier.awaitStored(index);
+        }
+    }
+
+    /** Verifies the copies that count as complete. When this returns, a damaged one does not count any more. */
+    void scrub(StateCheck check, RaftPeerId self, ScrubPace pace) throws InterruptedException {
+        for (GroupCopier copier : copiers) {
+            CopyScrub.run(copier, check, self, pace);
         }
     }
 

@@ -5,6 +5,9 @@ interface GroupListener {
     /** The log has grown so much since the last checkpoint that it is time for one. */
     void checkpointDue();
 
+    /** Files of the group were found damaged. It goes on as far as it can. */
+    void damaged();
+
     /** The group can't go on here. Called once. */
     void failed(GroupStateMachine failed, Throwable why);
 }

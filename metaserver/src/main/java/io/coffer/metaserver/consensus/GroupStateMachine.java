@@ -51,12 +51,12 @@ import org.slf4j.LoggerFactory;
  */
 final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Watcher {
     private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
-    static final String STATE = "store";
     private static final CompletableFuture<Message> DONE = CompletableFuture.completedFuture(Message.EMPTY);
 
     private final GroupId group;
     private final FileSystem directory;
-    private final ReplicatedState.Opener opener;
+    private final StateDirectory stateDirectory;
+    private final GroupIntegrity integrity;
     private final RaftSettings settings;
     private final GroupCopies copies;
     private final GroupListener listener;
@@ -99,7 +99,8 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
             GroupListener listener) {
         this.group = group;
         this.directory = directory;
-        this.opener = opener;
+        this.stateDirectory = new StateDirectory(group, directory, opener);
+        this.integrity = new GroupIntegrity(group, listener::damaged);
         this.settings = settings;
         this.copies = copies;
         this.listener = listener;
@@ -124,6 +125,29 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
                                     logDirectory(), getLastAppliedTermIndex().getIndex());
                         },
                         IOException.class);
+    }
+
+    FileSystem directory() {
+        return directory;
+    }
+
+    GroupIntegrity integrity() {
+        return integrity;
+    }
+
+    /** Verifies the structure of the state, and returns the unchanging files that it needs now; none while it is closed. */
+    List<String> stateFiles() throws IOException {
+        long stamp = guard.readLock();
+        try {
+            ReplicatedState open = state;
+            if (open == null) {
+                return List.of();
+            }
+            open.verifyStructure();
+            return open.files();
+        } finally {
+            guard.unlockRead(stamp);
+        }
     }
 
     FileSystem logDirectory() {
@@ -165,8 +189,9 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
     private void install() throws IOException {
         long stamp = guard.writeLock();
         try {
-            ReplicatedState opened = openNewest();
+            ReplicatedState opened = stateDirectory.openNewest();
             state = opened;
+            integrity.opened(opened);
             timeMillis = opened.timeMillis();
             failures = opened.failures();
             changes = opened.changes();
@@ -187,34 +212,6 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
         } finally {
             guard.unlockWrite(stamp);
         }
-    }
-
-    /**
-     * A checkpoint that holds more than the state can only have been received: it becomes the state. A crash on the way leaves
-     * either the old state and the checkpoint, or the checkpoint alone, or the new state alone.
-     */
-    private ReplicatedState openNewest() throws IOException {
-        Optional<LogPosition> newest = checkpoints.newest();
-        if (directory.exists(STATE) || newest.isEmpty()) {
-            ReplicatedState opened = open();
-            if (newest.isEmpty() || opened.applied().index() >= newest.get().index()) {
-                return opened;
-            }
-            opened.close();
-        }
-        LOG.info("group {}: a checkpoint at {} takes the place of the state", group.value(), newest.get());
-        directory.deleteRecursively(STATE);
-        checkpoints.moveTo(newest.get(), STATE);
-        ReplicatedState received = open();
-        checkpoints.take(received);
-        return received;
-    }
-
-    private ReplicatedState open() throws IOException {
-        String real = directory
-                .realPath(STATE)
-                .orElseThrow(() -> new IOException("a group's directory must be on a real disk"));
-        return opener.open(group, real);
     }
 
     @Override
@@ -387,6 +384,9 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
                 throw notOpen();
             }
             return open.answer(query);
+        } catch (RuntimeException e) {
+            integrity.report(e);
+            throw e;
         } finally {
             guard.unlockRead(stamp);
         }
@@ -567,6 +567,7 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
             failure = why;
         }
         LOG.error("group {} stops on this server: {}", group.value(), what, why);
+        integrity.report(why);
         ready.completeExceptionally(why);
         listener.failed(this, why);
     }

@@ -80,5 +80,8 @@ final class Limits {
     /** A group whose members differ is logged again after this time, if more entries differ. */
     static final Duration DIFFERENCE_REPEATS = Duration.ofMinutes(10);
 
+    /** How long a leader with damaged files waits for another member to take over. */
+    static final Duration DAMAGED_HAND_OVER = Duration.ofSeconds(3);
+
     private Limits() {}
 }

@@ -131,7 +131,7 @@ final class LogCopy implements Closeable {
         allocated = good;
     }
 
-    private static byte[] contentOf(FileSystem directory, Segment segment) throws IOException {
+    static byte[] contentOf(FileSystem directory, Segment segment) throws IOException {
         try (StorageFile read = directory.open(segment.name(), OpenMode.READ)) {
             // A segment is tens of megabytes.
             ByteBuffer buffer = ByteBuffer.allocate(Math.toIntExact(read.size()));

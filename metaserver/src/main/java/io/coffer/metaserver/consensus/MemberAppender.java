@@ -109,8 +109,16 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
         CompletableFuture<CheckpointOffers.Accepted> answer = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("offer-checkpoint").start(() -> {
             try {
+                GroupIntegrity integrity = machine.integrity();
+                integrity.verifyStructure(
+                        new Checkpoints(machine.directory()),
+                        new LogPosition(checkpoint.getTerm(), checkpoint.getIndex()));
                 answer.complete(offers.offer(
-                        getServer().getMemberId().getGroupId(), getFollower().getPeer(), checkpoint, this::isRunning));
+                        getServer().getMemberId().getGroupId(),
+                        getFollower().getPeer(),
+                        checkpoint,
+                        integrity,
+                        this::isRunning));
             } catch (IOException | RuntimeException e) {
                 answer.completeExceptionally(e);
             }
@@ -130,7 +138,12 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
         if (waits && getHeartbeatWaitTimeMs() > 0) {
             return null;
         }
-        return super.newAppendEntriesRequest(callId, heartbeat || waits);
+        try {
+            return super.newAppendEntriesRequest(callId, heartbeat || waits);
+        } catch (RaftLogIOException e) {
+            machine.integrity().report(e);
+            throw e;
+        }
     }
 
     /**

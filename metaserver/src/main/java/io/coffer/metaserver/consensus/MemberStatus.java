@@ -15,6 +15,7 @@ import java.util.Set;
  * @param applied the last entry applied here; -1 for none
  * @param stable whether no change of members is under way, as far as it knows
  * @param lagging on the leader: members that can't be reached or lack more than a moment's entries
+ * @param damaged whether files of this member were found damaged
  */
 public record MemberStatus(
         GroupId group,
@@ -23,7 +24,8 @@ public record MemberStatus(
         List<Peer> members,
         long applied,
         boolean stable,
-        Set<NodeId> lagging) {
+        Set<NodeId> lagging,
+        boolean damaged) {
     public MemberStatus {
         members = List.copyOf(members);
         lagging = Set.copyOf(lagging);

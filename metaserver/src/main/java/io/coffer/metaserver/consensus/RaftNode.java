@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -52,6 +53,9 @@ public final class RaftNode implements Closeable {
     private final ClientId client = ClientId.randomId();
     private final CheckpointThread checkpoints = new CheckpointThread();
     private final Map<GroupId, ConsensusGroup> groups = new ConcurrentHashMap<>();
+
+    /** The groups that were found on the disk and could not be opened. */
+    private final Set<GroupId> unopened = ConcurrentHashMap.newKeySet();
 
     /** The machines of groups that are being added, where Ratis picks them up. */
     private final Map<RaftGroupId, StateMachine> machines = new ConcurrentHashMap<>();
@@ -201,7 +205,8 @@ public final class RaftNode implements Closeable {
             if (found.isPresent() && !groups.containsKey(found.get())) {
                 try {
                     add(GroupSpec.joining(found.get()));
-                } catch (IOException e) {
+                } catch (IOException | RuntimeException e) {
+                    unopened.add(found.get());
                     LOG.error(
                             "group {} can't be opened; its other members go on without this server",
                             found.get().value(),
@@ -211,8 +216,17 @@ public final class RaftNode implements Closeable {
         }
     }
 
-    /** Opens this node's member of a group unless it is open. One that never heard of other members may be founded again. */
+    /**
+     * Opens this node's member of a group unless it is open. One that never heard of other members may be founded again. One that could not be opened
+     * at the start begins empty when it is asked to join, because the group has gone on without it by then.
+     */
     public synchronized ConsensusGroup host(GroupSpec spec) throws IOException {
+        if (spec.peers().isEmpty() && unopened.contains(spec.group())) {
+            LOG.warn(
+                    "group {}: the files that could not be opened are replaced",
+                    spec.group().value());
+            remove(spec.group());
+        }
         ConsensusGroup open = groups.get(spec.group());
         if (open != null && !spec.peers().isEmpty()) {
             MemberStatus status = open.status();
@@ -229,12 +243,20 @@ public final class RaftNode implements Closeable {
         GroupId group = spec.group();
         RaftGroupId id = idOf(group);
         GroupCopies copied =
-                copies == null ? new GroupCopies() : copies.of(id.getUuid().toString());
+                copies == null ? new GroupCopies() : copies.of(id.getUuid().toString(), server.getId());
         GroupStateMachine machine =
                 new GroupStateMachine(group, directoryOf(id), opener, settings, copied, new GroupListener() {
                     @Override
                     public void checkpointDue() {
                         checkpoints.request(group, () -> checkpoint(group));
+                    }
+
+                    @Override
+                    public void damaged() {
+                        Thread.ofPlatform()
+                                .daemon()
+                                .name("hand-over-" + group.value())
+                                .start(() -> handOverDamaged(group));
                     }
 
                     @Override
@@ -248,20 +270,41 @@ public final class RaftNode implements Closeable {
         machines.put(id, machine);
         RaftGroup raftGroup = RaftGroup.valueOf(
                 id, spec.peers().stream().map(Peer::toRaftPeer).toList());
-        receiver.whileClosed(
-                id,
-                () -> require(server.groupManagement(GroupManagementRequest.newAdd(
-                        client, server.getId(), CallId.getAndIncrement(), raftGroup, false))));
+        try {
+            receiver.whileClosed(
+                    id,
+                    () -> require(server.groupManagement(GroupManagementRequest.newAdd(
+                            client, server.getId(), CallId.getAndIncrement(), raftGroup, false))));
+        } catch (IOException | RuntimeException e) {
+            // Ratis leaves the state open when the log cannot be read.
+            try {
+                machine.close();
+            } catch (IOException suppressed) {
+                e.addSuppressed(suppressed);
+            }
+            throw e;
+        }
         ConsensusGroup added =
                 new ConsensusGroup(group, id, server, machine, alone, alone ? 0 : settings.keptEntries(), copied);
         groups.put(group, added);
         return added;
     }
 
+    /** The leader answers the reads, so an intact member should lead. */
+    private void handOverDamaged(GroupId group) {
+        group(group)
+                .filter(ConsensusGroup::leads)
+                .ifPresent(member -> member.handOver(Limits.DAMAGED_HAND_OVER).exceptionally(why -> {
+                    LOG.info("group {} was not handed over: {}", group.value(), why.getMessage());
+                    return null;
+                }));
+    }
+
     /** Ends this node's member of a group and deletes its directory. */
     public synchronized void remove(GroupId group) throws IOException {
         RaftGroupId id = idOf(group);
         groups.remove(group);
+        unopened.remove(group);
         closeMember(id);
         // A half-deleted group must not look like one: it goes away under another name.
         String name = id.getUuid().toString();

@@ -73,6 +73,19 @@ public interface ReplicatedState extends Closeable {
      */
     void checkpoint(String directory) throws IOException;
 
+    /** The paths of the complete, unchanging files that it needs now. It may delete any of them later. */
+    List<String> files() throws IOException;
+
+    /**
+     * Verifies the other files that it needs to be opened again.
+     *
+     * @throws io.coffer.common.io.DamagedFileException if one is damaged
+     */
+    void verifyStructure() throws IOException;
+
+    /** How its files and those of its checkpoints are verified, also after it was closed. */
+    StateCheck check();
+
     /** Makes everything applied durable, and ends. */
     @Override
     void close() throws IOException;

@@ -13,6 +13,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
 
 /** Tells how far the groups in a metaserver's directory are, without opening them: nothing is changed. */
@@ -48,7 +49,7 @@ public final class StoredGroups {
         List<String> states = new ArrayList<>();
         if (directory.exists(RaftNode.DIRECTORY)) {
             for (String name : directory.list(RaftNode.DIRECTORY)) {
-                String state = RaftNode.DIRECTORY + "/" + name + "/" + GroupStateMachine.STATE;
+                String state = RaftNode.DIRECTORY + "/" + name + "/" + StateDirectory.NAME;
                 if (GroupNames.groupOf(cluster, name).isPresent() && directory.exists(state)) {
                     directory.realPath(state).ifPresent(states::add);
                 }
@@ -73,6 +74,14 @@ public final class StoredGroups {
             }
         }
         return sum;
+    }
+
+    /** The term of the last entry in a group's log; -1 if the log has none. */
+    static long lastTerm(FileSystem group) throws IOException {
+        String log = RaftStorageDirectory.CURRENT_DIR_NAME;
+        List<LogEntryProto> last =
+                group.exists(log) ? LogCopy.entriesBehind(group.subdirectory(log), lastEntry(group) - 1) : List.of();
+        return last.isEmpty() ? -1 : last.getLast().getTerm();
     }
 
     /** The last entry of one group, in its directory. */

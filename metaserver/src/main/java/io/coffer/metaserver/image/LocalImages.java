@@ -9,6 +9,7 @@ import io.coffer.common.time.Ticker;
 import io.coffer.metaserver.consensus.ConsensusGroup;
 import io.coffer.metaserver.consensus.GroupImages;
 import io.coffer.metaserver.consensus.RaftNode;
+import io.coffer.metaserver.consensus.StateCheck;
 import io.coffer.metaserver.store.GroupFormat;
 import io.coffer.metaserver.store.StoredFormat;
 import java.io.Closeable;
@@ -37,6 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class LocalImages implements ImageSource, Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalImages.class);
     private static final String DIRECTORY = "images";
+    private static final String GIVEN_UP = "the image of a metadata group was given up";
 
     /** How long a member may take to apply what its leader has committed. */
     private static final Duration CATCHING_UP = Duration.ofSeconds(20);
@@ -50,6 +52,9 @@ public final class LocalImages implements ImageSource, Closeable {
     private final Ticker ticker;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(new NamedThreads("images"));
+
+    /** How the files of each image are verified, by its name. */
+    private final Map<String, StateCheck> checks = new ConcurrentHashMap<>();
 
     /** When each image was last asked for, by its name. */
     private final Map<String, Long> keptNanos = new ConcurrentHashMap<>();
@@ -80,6 +85,7 @@ public final class LocalImages implements ImageSource, Closeable {
         images.createDirectories("");
         try {
             GroupImage image = copy(member, name);
+            checks.put(name, member.check());
             keptNanos.put(name, ticker.nanos());
             return image;
         } catch (IOException | RuntimeException e) {
@@ -101,14 +107,20 @@ public final class LocalImages implements ImageSource, Closeable {
         }
     }
 
-    /** The image is opened once before it counts, which proves that its files belong together. */
+    /**
+     * The image is opened once before it counts, which proves that its files belong together. Their contents are verified when they are read, because a
+     * backup reads only new files. A member that is known to be damaged verifies them all at once, so that the backup can turn to another member.
+     */
     private GroupImage copy(ConsensusGroup member, String name) throws IOException {
         long applied = member.appliedIndex();
-        String path =
-                images.realPath(name).orElseThrow(() -> new IOException("a group's image must be on a real disk"));
+        String path = realPath(name);
         member.copyState(path);
+        member.check().verifyStructure(path);
         List<GroupImage.File> files = new ArrayList<>();
         for (String file : images.list(name)) {
+            if (member.damage().isPresent()) {
+                member.check().verifyFile(path + "/" + file);
+            }
             try (StorageFile open = images.open(name + "/" + file, OpenMode.READ)) {
                 files.add(new GroupImage.File(file, open.size(), GroupImages.markOf(path, file)));
             }
@@ -119,10 +131,21 @@ public final class LocalImages implements ImageSource, Closeable {
         return new GroupImage(name, applied, format.version(), files);
     }
 
+    private String realPath(String name) throws IOException {
+        return images.realPath(name).orElseThrow(() -> new IOException("a group's image must be on a real disk"));
+    }
+
     @Override
     public void read(String image, String file, long offset, ByteBuffer target) throws IOException {
         keep(image);
         try (StorageFile source = images.open(image + "/" + file, OpenMode.READ)) {
+            if (offset == 0) {
+                StateCheck check = checks.get(image);
+                if (check == null) {
+                    throw new IOException(GIVEN_UP);
+                }
+                check.verifyFile(realPath(image + "/" + file));
+            }
             source.readFully(target, offset);
         }
     }
@@ -134,13 +157,14 @@ public final class LocalImages implements ImageSource, Closeable {
             throw new IOException("the disk of the metadata is nearly full, and a backup holds space there");
         }
         if (keptNanos.replace(image, ticker.nanos()) == null) {
-            throw new IOException("the image of a metadata group was given up");
+            throw new IOException(GIVEN_UP);
         }
     }
 
     @Override
     public void release(String image) throws IOException {
         if (keptNanos.remove(image) != null) {
+            checks.remove(image);
             images.deleteRecursively(image);
         }
     }

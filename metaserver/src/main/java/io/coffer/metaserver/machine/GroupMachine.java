@@ -30,6 +30,7 @@ import io.coffer.metaserver.store.StoreException;
 import io.coffer.metaserver.store.StoreResources;
 import io.coffer.metaserver.store.Tables;
 import io.coffer.metaserver.store.Transaction;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -286,6 +287,16 @@ public final class GroupMachine implements AutoCloseable {
     /** Makes a durable copy of at least everything applied before the call in a new directory, to be opened like this one. */
     public void checkpoint(String newDirectory) {
         store.checkpoint(newDirectory);
+    }
+
+    /** See {@link GroupStore#verifyManifest}. */
+    public void verifyManifest() throws IOException {
+        store.verifyManifest();
+    }
+
+    /** The paths of the files that hold rows now. */
+    public List<String> files() {
+        return store.files();
     }
 
     /** Makes everything applied durable, and ends. */

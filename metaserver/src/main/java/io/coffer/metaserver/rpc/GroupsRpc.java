@@ -47,7 +47,8 @@ public final class GroupsRpc extends GroupsGrpc.GroupsImplBase {
                 .setGroup(status.group().value())
                 .setLeads(status.leads())
                 .setApplied(status.applied() + 1)
-                .setStable(status.stable());
+                .setStable(status.stable())
+                .setDamaged(status.damaged());
         status.leader().ifPresent(leader -> m.setLeader(IdCodec.encode(leader.value())));
         status.members().forEach(peer -> m.addMembers(encode(peer)));
         status.lagging().forEach(node -> m.addLagging(IdCodec.encode(node.value())));

@@ -2,6 +2,7 @@ package io.coffer.metaserver.store;
 
 import io.coffer.common.cluster.KnownVersions;
 import java.io.File;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -314,6 +315,41 @@ public final class GroupStore implements AutoCloseable {
             checkpoint.createCheckpoint(newDirectory);
         } catch (RocksDBException e) {
             throw new StoreException("can't copy the metadata to " + newDirectory, e);
+        }
+    }
+
+    /** The paths of the tables and blob files that are in use now. A compaction may delete any of them later. */
+    public List<String> files() {
+        try {
+            return db.getLiveFiles(false).files.stream()
+                    .filter(StoreFiles::holdsRows)
+                    .map(name -> directory + name)
+                    .toList();
+        } catch (RocksDBException e) {
+            throw new StoreException("can't list the metadata in " + directory, e);
+        }
+    }
+
+    /**
+     * Verifies the manifest as far as it is written. RocksDB reads it only when the store is opened, and copies it into every checkpoint.
+     *
+     * @throws io.coffer.common.io.DamagedFileException if it is damaged
+     */
+    public void verifyManifest() throws IOException {
+        try {
+            db.disableFileDeletions();
+            try {
+                RocksDB.LiveFiles live = db.getLiveFiles(false);
+                String current = StoreFiles.manifestName(directory);
+                // Otherwise RocksDB has just begun another one.
+                if (live.files.contains("/" + current)) {
+                    StoreFiles.verifyManifest(directory + "/" + current, live.manifestFileSize);
+                }
+            } finally {
+                db.enableFileDeletions();
+            }
+        } catch (RocksDBException e) {
+            throw new StoreException("can't list the metadata in " + directory, e);
         }
     }
 

@@ -84,7 +84,8 @@ final class GroupMembershipTest {
                     PEERS,
                     10,
                     true,
-                    node.id().equals(leader) ? lagging : Set.of());
+                    node.id().equals(leader) ? lagging : Set.of(),
+                    false);
             return new Status(List.of(member), tight.contains(node.id()));
         }
 

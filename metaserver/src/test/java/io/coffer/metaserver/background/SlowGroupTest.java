@@ -93,7 +93,8 @@ final class SlowGroupTest {
                                     group.getValue(),
                                     10,
                                     true,
-                                    Set.of()))
+                                    Set.of(),
+                                    false))
                             .toList(),
                     false);
         }

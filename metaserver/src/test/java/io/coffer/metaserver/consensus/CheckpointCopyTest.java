@@ -1,7 +1,9 @@
 package io.coffer.metaserver.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.RealFileSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +34,7 @@ final class CheckpointCopyTest {
         new CheckpointCopy(
                         RealFileSystem.at(temp.resolve("from")),
                         RealFileSystem.at(temp.resolve("to")),
+                        TextState.CHECK,
                         () -> true,
                         false)
                 .copy(AT);
@@ -61,6 +64,20 @@ final class CheckpointCopyTest {
         checkpoint("from", AT.toString(), Map.of("1.blob", ends + "new" + ends));
         checkpoint("to", "1_10", Map.of("1.blob", ends + "old" + ends));
         assertThat(copied()).containsEntry("1.blob", ends + "new" + ends);
+    }
+
+    @Test
+    void aDamagedTableNeverTakesThePlaceOfAnIntactOne() throws Exception {
+        String name = TextState.TABLE + "1.sst";
+        byte[] intact = TextState.table();
+        byte[] damaged = intact.clone();
+        damaged[1000] ^= 1;
+        Files.write(checkpoint("from", AT.toString(), FILES).resolve(name), damaged);
+        Path older = Files.write(checkpoint("to", "1_10", FILES).resolve(name), intact);
+        assertThatThrownBy(this::copied).isInstanceOf(DamagedFileException.class);
+        assertThat(older).hasBinaryContent(intact);
+        assertThat(new Checkpoints(RealFileSystem.at(temp.resolve("to"))).newest())
+                .contains(new LogPosition(1, 10));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.RealFileSystem;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -33,6 +35,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader's offers to a member that has nothing. */
 final class CheckpointOffersTest {
@@ -93,7 +97,7 @@ final class CheckpointOffersTest {
     @Test
     void ratisGetsOnlyTheSmallestFileToSend() throws IOException {
         SnapshotInfo checkpoint = checkpoint(3 * Limits.SENT_BYTES + 1, 7, Limits.SENT_BYTES, 0, 100);
-        CheckpointOffers.Accepted accepted = offers.offer(GROUP, member, checkpoint, () -> true);
+        CheckpointOffers.Accepted accepted = offers.offer(GROUP, member, checkpoint, TextState.CHECK, () -> true);
         assertThat(accepted.missing().getFiles()).hasSize(1);
         assertThat(accepted.missing().getFiles().getFirst().getFileSize()).isZero();
         for (FileInfo file : checkpoint.getFiles()) {
@@ -107,13 +111,30 @@ final class CheckpointOffersTest {
     void aTransferThatBrokeOffGoesOnWithTheNextFile() throws IOException {
         SnapshotInfo checkpoint = checkpoint(2 * Limits.SENT_BYTES, Limits.SENT_BYTES, 100);
         AtomicInteger parts = new AtomicInteger();
-        assertThatThrownBy(() -> offers.offer(GROUP, member, checkpoint, () -> parts.incrementAndGet() <= 2))
+        assertThatThrownBy(() ->
+                        offers.offer(GROUP, member, checkpoint, TextState.CHECK, () -> parts.incrementAndGet() <= 2))
                 .isInstanceOf(IOException.class);
         parts.set(0);
-        CheckpointOffers.Accepted accepted = offers.offer(GROUP, member, checkpoint, () -> parts.incrementAndGet() > 0);
+        CheckpointOffers.Accepted accepted =
+                offers.offer(GROUP, member, checkpoint, TextState.CHECK, () -> parts.incrementAndGet() > 0);
         assertThat(parts).hasValue(1);
         assertThat(received(accepted, checkpoint.getFiles().getFirst()))
                 .hasSameBinaryContentAs(checkpoint.getFiles().getFirst().getPath());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 1_000_000})
+    void aDamagedFileIsNotSentWhoeverWouldSendIt(int otherBytes) throws IOException {
+        List<FileInfo> files = new ArrayList<>(checkpoint(otherBytes).getFiles());
+        byte[] table = TextState.table();
+        table[table.length / 2] ^= 1;
+        files.add(new FileInfo(Files.write(directory.resolve("leader/sm/3_700/" + TextState.TABLE + 1), table), null));
+        SnapshotInfo checkpoint = new FileListSnapshotInfo(files, TermIndex.valueOf(3, 700));
+        assertThatThrownBy(() -> offers.offer(GROUP, member, checkpoint, TextState.CHECK, () -> true))
+                .isInstanceOf(DamagedFileException.class);
+        try (Stream<Path> received = Files.walk(directory.resolve("member"))) {
+            assertThat(received).noneMatch(file -> file.endsWith(TextState.TABLE + 1));
+        }
     }
 
     @Test
@@ -155,7 +176,7 @@ final class CheckpointOffersTest {
             SnapshotInfo checkpoint, BooleanSupplier wanted, CompletableFuture<CheckpointOffers.Accepted> offered) {
         Thread.ofPlatform().daemon().start(() -> {
             try {
-                offered.complete(offers.offer(GROUP, member, checkpoint, wanted));
+                offered.complete(offers.offer(GROUP, member, checkpoint, TextState.CHECK, wanted));
             } catch (IOException | RuntimeException e) {
                 offered.completeExceptionally(e);
             }

@@ -4,6 +4,7 @@ import io.coffer.common.codec.Messages;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VersionId;
+import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -32,6 +33,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /**
  * A state that is easy to look into: keys with ETags, kept in memory, written as a text file by a checkpoint and by nothing else. Beside it there
@@ -58,6 +61,25 @@ final class TextState implements ReplicatedState {
 
     private static final int TABLE_BYTES = 100_000;
     private static final String FILE = "state";
+
+    static final StateCheck CHECK = new StateCheck() {
+        @Override
+        public void verifyFile(String path) throws IOException {
+            if (Path.of(path).getFileName().toString().startsWith(TABLE)) {
+                byte[] table = Files.readAllBytes(Path.of(path));
+                if (ByteBuffer.wrap(table).getInt(table.length - Integer.BYTES) != checksum(table)) {
+                    throw new DamagedFileException(path, "wrong checksum");
+                }
+            }
+        }
+
+        @Override
+        public void verifyStructure(String checkpoint) throws IOException {
+            if (!Files.exists(Path.of(checkpoint, FILE))) {
+                throw new DamagedFileException(checkpoint, "the state is missing");
+            }
+        }
+    };
 
     private final Path directory;
     private final Map<String, String> etags = new ConcurrentSkipListMap<>();
@@ -90,12 +112,45 @@ final class TextState implements ReplicatedState {
             boolean isNew = !Files.exists(Path.of(directory));
             TextState state = open(group, directory);
             for (int i = 0; isNew && i < count; i++) {
-                byte[] content = new byte[TABLE_BYTES];
-                ThreadLocalRandom.current().nextBytes(content);
-                Files.write(state.directory.resolve(TABLE + i), content);
+                Files.write(state.directory.resolve(TABLE + i), table());
             }
             return state;
         };
+    }
+
+    /** Random bytes that end with their checksum. */
+    static byte[] table() {
+        byte[] content = new byte[TABLE_BYTES];
+        ThreadLocalRandom.current().nextBytes(content);
+        ByteBuffer.wrap(content).putInt(TABLE_BYTES - Integer.BYTES, checksum(content));
+        return content;
+    }
+
+    private static int checksum(byte[] table) {
+        CRC32C sum = new CRC32C();
+        sum.update(table, 0, table.length - Integer.BYTES);
+        return (int) sum.getValue();
+    }
+
+    @Override
+    public List<String> files() throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(file -> file.getFileName().toString().startsWith(TABLE))
+                    .map(Path::toString)
+                    .toList();
+        }
+    }
+
+    @Override
+    public void verifyStructure() throws IOException {
+        if (!Files.isDirectory(directory)) {
+            throw new DamagedFileException(directory.toString(), "it is missing");
+        }
+    }
+
+    @Override
+    public StateCheck check() {
+        return CHECK;
     }
 
     @Override

@@ -1,0 +1,49 @@
+package io.coffer.common.io;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A stored file is not what was written: it has a wrong checksum or a bad sector, or it is missing. Another attempt will not help. */
+public final class DamagedFileException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    /** The system's text of EIO: neither Java nor RocksDB keeps the number. */
+    private static final String BAD_SECTOR = "Input/output error";
+
+    private final String path;
+
+    /** @param path of the file, or of its directory if the file is not known */
+    public DamagedFileException(String path, String problem, @Nullable Throwable cause) {
+        super(path + " is damaged: " + problem, cause);
+        this.path = path;
+    }
+
+    public DamagedFileException(String path, String problem) {
+        this(path, problem, null);
+    }
+
+    public String path() {
+        return path;
+    }
+
+    /** The damage that has caused a failure, if any. */
+    public static Optional<DamagedFileException> behind(@Nullable Throwable failure) {
+        for (Throwable e = failure; e != null; e = e.getCause()) {
+            if (e instanceof DamagedFileException damage) {
+                return Optional.of(damage);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether a read has failed on the medium, and not for a passing reason such as a lack of descriptors. */
+    public static boolean isBadSector(@Nullable Throwable readFailure) {
+        for (Throwable e = readFailure; e != null; e = e.getCause()) {
+            if (String.valueOf(e.getMessage()).contains(BAD_SECTOR)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,177 @@
+package io.coffer.deploy.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.backup.BackupEntry;
+import io.coffer.common.backup.BackupKey;
+import io.coffer.common.backup.BackupReader;
+import io.coffer.common.backup.BackupRepository;
+import io.coffer.common.backup.BackupWriter;
+import io.coffer.common.backup.DirectoryTarget;
+import io.coffer.common.config.ConfigLoader;
+import io.coffer.common.config.ConfigSource;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.time.WallClock;
+import io.coffer.deploy.admin.AdminCommand;
+import io.coffer.deploy.server.CofferServer;
+import io.coffer.deploy.server.ServerConfig;
+import io.coffer.gateway.request.QueryParameters;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.RandomAccessFile;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** What an operator sees of a flipped bit in the metadata of a store of one process, and in its backups. */
+final class RottenStoreTest {
+    private static final String ACCESS_KEY = "AKIACOFFERTEST000000";
+    private static final String SECRET_KEY = "a-secret-for-tests";
+
+    /** Small enough for the metadata, where it is in a blob file. */
+    private static final byte[] OBJECT = new byte[4000];
+
+    private static final int INSIDE_THE_OBJECT = 1000;
+
+    @TempDir
+    private Path temp;
+
+    @Test
+    void aStartLeavesADamagedDirectory() throws Exception {
+        try (CofferServer server = start("a", "b")) {
+            fill(server);
+        }
+        rot("a");
+        try (CofferServer server = start("a", "b")) {
+            assertThat(send(server, "GET", "object", new byte[0])).isEqualTo(OBJECT);
+        }
+    }
+
+    @Test
+    void damageGetsIntoNoBackupAndABackupThatHasItReplacesNoGoodOne() throws Exception {
+        String place = temp.resolve("backups").toString();
+        try (CofferServer server = start("a")) {
+            fill(server);
+            assertThat(admin(server, "backup", "create", place, "--unencrypted"))
+                    .startsWith("0 ");
+        }
+        rot("a");
+        try (CofferServer server = start("a")) {
+            assertThat(admin(server, "backup", "create", place, "--unencrypted"))
+                    .startsWith("1 ")
+                    .contains(".blob is damaged");
+            assertThat(admin(server, "status")).contains("DEGRADED");
+            assertThat(send(server, "GET", "other", new byte[0])).containsExactly(1);
+        }
+
+        String good = repository().list().backups().getFirst().id();
+        String bad = copyWithDamage(good);
+        String scratch = Files.createDirectory(temp.resolve("scratch")).toString();
+        assertThat(run("backup", "verify", place, bad, "--unencrypted", "--scratch", scratch))
+                .startsWith("1 ")
+                .contains("does not restore: groups/1/state/", ".blob is damaged");
+        assertThat(run("backup", "expire", place, "--last", "1", "--unencrypted"))
+                .startsWith("0 ");
+        assertThat(run("backup", "verify", place, good, "--unencrypted", "--scratch", scratch))
+                .startsWith("0 " + good + " is whole");
+        assertThat(Path.of(scratch)).isEmptyDirectory();
+        assertThat(run("backup", "verify", place, "--unencrypted", "--scratch", scratch + "/missing"))
+                .startsWith("1 ")
+                .contains("there is no directory");
+    }
+
+    private BackupRepository repository() throws IOException {
+        DirectoryTarget target = new DirectoryTarget(RealFileSystem.at(temp.resolve("backups")));
+        return BackupRepository.open(
+                target,
+                BackupKey.NONE,
+                BackupRepository.openToRead(target, BackupKey.NONE).owner(),
+                WallClock.SYSTEM);
+    }
+
+    /** A backup as earlier releases made it of damaged metadata: its own digests are right. */
+    private String copyWithDamage(String id) throws IOException {
+        BackupRepository repository = repository();
+        BackupReader good = repository.read(id);
+        try (BackupWriter writer = repository.write()) {
+            for (BackupEntry file : good.entries()) {
+                try (InputStream in = good.open(file.path())) {
+                    byte[] content = in.readAllBytes();
+                    if (file.path().endsWith(".blob")) {
+                        content[INSIDE_THE_OBJECT] ^= 1;
+                    }
+                    writer.add(file.path(), content.length, new ByteArrayInputStream(content));
+                }
+            }
+            return writer.finish(good.summary().point()).id();
+        }
+    }
+
+    private void rot(String directory) throws IOException {
+        try (Stream<Path> files = Files.walk(temp.resolve(directory + "/meta"))) {
+            List<Path> blobs =
+                    files.filter(file -> file.toString().endsWith(".blob")).toList();
+            assertThat(blobs).isNotEmpty();
+            for (Path blob : blobs) {
+                try (RandomAccessFile file = new RandomAccessFile(blob.toFile(), "rw")) {
+                    file.seek(INSIDE_THE_OBJECT);
+                    file.write(1);
+                }
+            }
+        }
+    }
+
+    private CofferServer start(String... directories) throws Exception {
+        List<String> paths = Stream.of(directories)
+                .map(name -> "'" + temp.resolve(name) + "'")
+                .toList();
+        String yaml = "directories: " + paths + "\ns3:\n  address: 127.0.0.1:0\nadmin:\n  address: 127.0.0.1:0\n";
+        return CofferServer.start(
+                ConfigLoader.load(ServerConfig.class, new ConfigSource("c.yaml", yaml, Map.of(), Set.of())),
+                Map.of("COFFER_ROOT_ACCESS_KEY", ACCESS_KEY, "COFFER_ROOT_SECRET_KEY", SECRET_KEY));
+    }
+
+    private static void fill(CofferServer server) throws Exception {
+        send(server, "PUT", "", new byte[0]);
+        send(server, "PUT", "object", OBJECT);
+        send(server, "PUT", "other", new byte[] {1});
+    }
+
+    private static byte[] send(CofferServer server, String method, String key, byte[] body) throws Exception {
+        S3Location bucket =
+                S3Location.parse("s3://bucket", server.s3(), "us-east-1", ACCESS_KEY, SECRET_KEY, Optional.empty());
+        try (S3Requests requests = new S3Requests(bucket, InstantSource.system(), Duration.ofMillis(10))) {
+            S3Answer answer = requests.send(method, key, QueryParameters.EMPTY, body);
+            assertThat(answer.isOk()).as(answer.error()).isTrue();
+            return answer.body();
+        }
+    }
+
+    private static String admin(CofferServer server, String... words) {
+        Stream<String> access =
+                Stream.of("--admin", server.admin().toString(), "--access-key", ACCESS_KEY, "--secret-key", SECRET_KEY);
+        return run(Stream.concat(Stream.of(words), access).toArray(String[]::new));
+    }
+
+    /** Returns the exit code and the output. */
+    private static String run(String... words) {
+        StringWriter out = new StringWriter();
+        int code = new CommandLine(new AdminCommand().commandLine(words).getCommandSpec())
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(out))
+                .execute(words);
+        return code + " " + out;
+    }
+}

@@ -1,0 +1,101 @@
+package io.coffer.metaserver.consensus;
+
+import io.coffer.common.concurrent.Threads;
+import io.coffer.common.io.FileSystem;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** A directory of a {@link CopySet}. What changes is guarded by the set. */
+final class CopyDirectory {
+    static final String GONE = "its files aren't there";
+
+    final FileSystem files;
+    final UUID id;
+    final FileSystem.Lock lock;
+
+    /** By the names of their groups. */
+    final Map<String, GroupCopier> copiers = new LinkedHashMap<>();
+
+    final Set<GroupCopier> inStep = new HashSet<>();
+    boolean member;
+    String problem = "";
+
+    /** How many records were to be written, and which of them was the last that is. */
+    private final AtomicLong records = new AtomicLong();
+
+    private long lastRecord;
+
+    CopyDirectory(FileSystem files, UUID id, FileSystem.Lock lock, boolean member) {
+        this.files = files;
+        this.id = id;
+        this.lock = lock;
+        this.member = member;
+    }
+
+    String path() {
+        return CopyChoice.pathOf(files);
+    }
+
+    /** Whether it is where it was: an unmounted disk leaves an empty directory, or that of the disk below. A damaged record proves nothing. */
+    boolean isThere() throws IOException {
+        return CopyRecord.readIntact(files)
+                .filter(record -> record.directory().equals(id))
+                .isPresent();
+    }
+
+    /**
+     * Writes a record, unless a later one is there already. Gives up when the disk hangs, as others wait for this.
+     *
+     * @param known whether it has one: where a disk isn't mounted any more, none is written
+     */
+    void write(CopyRecord record, boolean known) throws IOException {
+        FutureTask<Void> writing = writing(record, known);
+        start(writing);
+        try {
+            writing.get(Limits.COPY_PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause();
+            Throwable why = cause == null ? e : cause;
+            throw new IOException(String.valueOf(why.getMessage()), why);
+        } catch (TimeoutException e) {
+            throw new IOException("its disk doesn't answer", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    /** The same without waiting for the disk, which may fail. */
+    void tell(CopyRecord record) {
+        start(writing(record, true));
+    }
+
+    private static void start(FutureTask<Void> writing) {
+        Threads.PLATFORM.unstarted("copy-record", writing).start();
+    }
+
+    private FutureTask<Void> writing(CopyRecord record, boolean known) {
+        long number = records.incrementAndGet();
+        return new FutureTask<>(() -> {
+            synchronized (records) {
+                if (known && !isThere()) {
+                    throw new IOException(GONE);
+                }
+                if (number > lastRecord) {
+                    record.write(files);
+                    lastRecord = number;
+                }
+            }
+            return null;
+        });
+    }
+}

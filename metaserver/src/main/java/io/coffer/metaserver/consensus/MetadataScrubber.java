@@ -1,0 +1,129 @@
+package io.coffer.metaserver.consensus;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads all metadata of a server, and their copies in other directories, soon after the start and then once in each period. Thread-safe. */
+public final class MetadataScrubber implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataScrubber.class);
+
+    private static final long BYTES_PER_SECOND = 32L << 20;
+    private static final Duration FIRST_PASS = Duration.ofSeconds(10);
+
+    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
+
+    /** The longest pause after a pass that was incomplete or found damage. */
+    private static final Duration RETRY = Duration.ofMinutes(10);
+
+    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
+
+    private final RaftNode raft;
+    private final CountDownLatch closing = new CountDownLatch(1);
+    private final AtomicLong bytes = new AtomicLong();
+    private volatile Thread thread = Thread.ofPlatform().unstarted(() -> {});
+
+    public MetadataScrubber(RaftNode raft) {
+        this.raft = raft;
+    }
+
+    /** Begins the periodic passes. */
+    public void start(Duration period) {
+        thread = Thread.ofPlatform().daemon().name("scrub-metadata").start(() -> run(period));
+    }
+
+    private void run(Duration period) {
+        try {
+            pause(shorter(period, FIRST_PASS));
+            while (true) {
+                long began = System.nanoTime();
+                boolean intact = scrub(this::throttle);
+                pause(SHORTEST_PAUSE);
+                pause((intact ? period : shorter(period, RETRY)).minusNanos(System.nanoTime() - began));
+            }
+        } catch (InterruptedIOException | InterruptedException e) {
+            LOG.debug("the scrub of the metadata has ended", e);
+        }
+    }
+
+    /** Reads the metadata in use without a pause, up to so many bytes of each group. */
+    public void scrubInUse(long bytesOfEach) throws InterruptedIOException {
+        for (ConsensusGroup group : raft.groups()) {
+            scrub(group, ScrubPace.atMost(bytesOfEach));
+        }
+    }
+
+    /** Makes one pass. Returns whether it was complete, and the metadata in use were intact. */
+    public boolean scrub(ScrubPace pace) throws InterruptedIOException, InterruptedException {
+        boolean intact = true;
+        for (ConsensusGroup group : raft.groups()) {
+            group.scrubCopies(counted(pace));
+            intact &= scrub(group, pace);
+        }
+        return intact;
+    }
+
+    private boolean scrub(ConsensusGroup group, ScrubPace pace) throws InterruptedIOException {
+        try {
+            group.scrub(counted(pace));
+            return group.damage().isEmpty();
+        } catch (InterruptedIOException e) {
+            throw e;
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("group {} could not be verified: {}", group.id().value(), e.getMessage());
+            return false;
+        }
+    }
+
+    private ScrubPace counted(ScrubPace pace) {
+        return size -> {
+            boolean admitted = pace.admits(size);
+            bytes.addAndGet(admitted ? size : 0);
+            return admitted;
+        };
+    }
+
+    /** The bytes that passes have read. */
+    public long scrubbedBytes() {
+        return bytes.get();
+    }
+
+    private boolean throttle(long size) throws InterruptedIOException {
+        pause(Duration.ofSeconds(size).dividedBy(BYTES_PER_SECOND));
+        return true;
+    }
+
+    private void pause(Duration time) throws InterruptedIOException {
+        try {
+            if (!closing.await(TimeUnit.NANOSECONDS.convert(time), TimeUnit.NANOSECONDS)) {
+                return;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        throw new InterruptedIOException("the server closes");
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
+    }
+
+    /** A disk that hangs is not waited for. */
+    @Override
+    public void close() {
+        closing.countDown();
+        try {
+            if (thread.isAlive() && !thread.join(CLOSE_PATIENCE)) {
+                LOG.warn("the scrub of the metadata waits for a disk");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
