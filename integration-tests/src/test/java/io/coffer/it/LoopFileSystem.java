@@ -105,6 +105,12 @@ public final class LoopFileSystem implements AutoCloseable {
         run(List.of("xfs_io", "-x", "-c", "shutdown", root.toString()));
     }
 
+    /** Makes every write wait, without an error, until the result is closed. */
+    public AutoCloseable freeze() throws IOException {
+        run(List.of("fsfreeze", "--freeze", root.toString()));
+        return () -> run(List.of("fsfreeze", "--unfreeze", root.toString()));
+    }
+
     /** What ext4 does when it meets an error of its own: from now on it only reads. */
     public void turnReadOnly() throws IOException {
         run(List.of("mount", "-o", "remount,errors=remount-ro", root.toString()));

@@ -1,6 +1,7 @@
 package io.coffer.metaserver;
 
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.IsolatedCalls;
 import io.coffer.common.metadata.Command;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -51,6 +52,10 @@ final class MetadataSpace {
     }
 
     private final Probe disk;
+
+    /** The disk is asked on behalf of requests, whose threads must not hang on it. */
+    private final IsolatedCalls asking = new IsolatedCalls("metadata-space", Duration.ofSeconds(1));
+
     private final Ticker ticker;
     private final Runnable shrink;
     private final long reserveBytes;
@@ -111,7 +116,7 @@ final class MetadataSpace {
 
     private void sample(long now) {
         try {
-            usableBytes = disk.space().usableBytes();
+            usableBytes = asking.call(disk::space).usableBytes();
         } catch (IOException e) {
             // A disk that doesn't answer this won't take a write either, and that will say more.
             LOG.debug("no word of free space", e);

@@ -150,7 +150,7 @@ final class MetaserverProcess implements RoleProcess {
                             audit,
                             config.outbound().guards(),
                             Sources.NONE,
-                            () -> notReady(meta),
+                            meta::notReady,
                             meta.clock(),
                             random));
             opened.add(gateway.identities().start());
@@ -358,14 +358,6 @@ final class MetaserverProcess implements RoleProcess {
                 node.tls().joinableServer());
         CallerRights.guard(builder, node::isRemoved);
         return builder;
-    }
-
-    private static Optional<String> notReady(MetaServer meta) {
-        return meta.status().stream()
-                .filter(group -> group.failure().isPresent() || group.leader().isEmpty())
-                .map(group -> "metadata group " + group.group().value()
-                        + (group.failure().isPresent() ? " has stopped" : " has no leader"))
-                .findFirst();
     }
 
     /** The root account's key pair if it was made just now, to be shown this once. */

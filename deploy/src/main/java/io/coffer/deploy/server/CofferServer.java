@@ -7,6 +7,7 @@ import io.coffer.common.config.HostPort;
 import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.IsolatedCalls;
 import io.coffer.common.io.NoSpaceException;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.Ticker;
@@ -91,6 +92,9 @@ public final class CofferServer implements AutoCloseable {
     private final MetaServer metadata;
     private final String metadataDirectory;
     private volatile boolean closing;
+
+    /** The set of copies is locked while it writes to its directories, and the status must not wait for one that hangs. */
+    private final IsolatedCalls askingCopies = new IsolatedCalls("copy-status", Duration.ofSeconds(2));
 
     private CofferServer(
             ServerConfig config,
@@ -187,7 +191,7 @@ public final class CofferServer implements AutoCloseable {
                                     config.federation(),
                                     config.tls(),
                                     config.s3().listen()),
-                            () -> notReady(meta),
+                            meta::notReady,
                             () -> hasAllCopies(meta),
                             metrics::scrape,
                             () -> ClusterMap.EMPTY,
@@ -383,10 +387,14 @@ public final class CofferServer implements AutoCloseable {
 
     /** Whether the loss of any directory would leave all metadata. */
     private boolean hasAllCopies(MetaServer meta) {
-        long complete = meta.copies().stream()
-                .filter(copy -> copy.role() != CopySet.Role.BEHIND)
-                .count();
-        return complete >= config.directories().size() && !meta.isDamaged();
+        try {
+            long complete = askingCopies.call(meta::copies).stream()
+                    .filter(copy -> copy.role() != CopySet.Role.BEHIND)
+                    .count();
+            return complete >= config.directories().size() && !meta.isDamaged();
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Opens the metadata in the first directory that has all of them and whose disk lets them be used. */
@@ -535,14 +543,6 @@ public final class CofferServer implements AutoCloseable {
     public static String version() {
         String version = CofferServer.class.getPackage().getImplementationVersion();
         return version == null ? "development" : version;
-    }
-
-    private static Optional<String> notReady(MetaServer meta) {
-        return meta.status().stream()
-                .filter(group -> group.failure().isPresent() || group.leader().isEmpty())
-                .map(group -> "metadata group " + group.group().value()
-                        + (group.failure().isPresent() ? " has stopped" : " has no leader"))
-                .findFirst();
     }
 
     private static ClusterMap map(Gateway gateway) {

@@ -93,6 +93,10 @@ final class GroupFigures {
                     "Entries that the log here still holds",
                     group -> group.raft().logEntries()),
             Figure.gauge(
+                    "coffer.raft.log.stalled.seconds",
+                    "For how long entries have waited for the disk here without any being synced",
+                    group -> group.raft().stalledSeconds()),
+            Figure.gauge(
                     "coffer.raft.checkpoint.lag.entries",
                     "Entries applied since the newest checkpoint",
                     group -> group.raft().checkpointLag()),

@@ -2,6 +2,7 @@ package io.coffer.deploy.server;
 
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.id.ClusterId;
+import io.coffer.common.io.IsolatedCalls;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.consensus.CopySet;
 import java.io.IOException;
@@ -26,6 +27,7 @@ final class MetadataCopies implements AutoCloseable {
     /** How soon a disk that was replaced gets a copy. */
     private static final Duration PERIOD = Duration.ofSeconds(5);
 
+    private static final Duration DISK_PATIENCE = Duration.ofSeconds(10);
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(10);
 
@@ -38,6 +40,11 @@ final class MetadataCopies implements AutoCloseable {
 
     /** By directory, as of the last look, so that each is told once. Used by the one thread alone. */
     private final Map<String, String> problems = new HashMap<>();
+
+    /** By directory, so that one that hangs does not keep the others from getting a copy. Used by the one thread alone. */
+    private final Map<String, IsolatedCalls> keeping = new HashMap<>();
+
+    private final IsolatedCalls dropping = new IsolatedCalls("metadata-missing", DISK_PATIENCE);
 
     private MetadataCopies(MetaServer meta, StoreDirectories directories, ClusterId cluster) {
         this.meta = meta;
@@ -59,23 +66,37 @@ final class MetadataCopies implements AutoCloseable {
 
     private void keep() {
         try {
-            meta.dropMissingCopies();
+            dropping.run(meta::dropMissingCopies);
+        } catch (IOException e) {
+            LOG.debug("a directory with metadata doesn't answer", e);
         } catch (RuntimeException e) {
             LOG.warn("can't tell whether the copies of the metadata are where they were", e);
         }
         for (StoreDirectory directory : others) {
             try {
-                if (directory.clusterOfChunks().equals(Optional.of(cluster))) {
-                    directory.takeKeysOf(holder);
-                    meta.keepCopyIn(directory.inside(StoreDirectory.META));
-                }
+                keeping.computeIfAbsent(directory.path(), _ -> new IsolatedCalls("metadata-copy", DISK_PATIENCE))
+                        .run(() -> keepIn(directory));
                 problems.remove(directory.path());
-            } catch (IOException | StartException | RuntimeException e) {
+            } catch (IOException | RuntimeException e) {
                 String problem = String.valueOf(e.getMessage());
                 if (!problem.equals(problems.put(directory.path(), problem))) {
                     LOG.warn("no copy of the metadata can be kept in {}: {}", directory.path(), problem);
                 }
             }
+        }
+    }
+
+    private void keepIn(StoreDirectory directory) throws IOException {
+        try {
+            if (directory.clusterOfChunks().equals(Optional.of(cluster))) {
+                directory.takeKeysOf(holder);
+                // A call that has hung until after the stop must not lock the directory again.
+                if (!thread.isShutdown()) {
+                    meta.keepCopyIn(directory.inside(StoreDirectory.META));
+                }
+            }
+        } catch (StartException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 

@@ -4,6 +4,7 @@ import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.IsolatedCalls;
 import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.consensus.StoredGroups;
@@ -26,12 +27,16 @@ final class MetadataMarks implements Closeable {
     /** So much work may be missing in an old copy of the metadata that is taken for the current one, if the process was killed. */
     private static final Duration PERIOD = Duration.ofMinutes(1);
 
+    private static final Duration DISK_PATIENCE = Duration.ofSeconds(10);
+
     private final MetaServer meta;
     private final List<StoreDirectory> directories;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(new NamedThreads("metadata-marks"));
 
-    /** Used by the one thread alone. */
+    /** By directory, so that one that hangs holds up neither the others nor the stop. Used by the one thread alone, as is the next. */
+    private final Map<String, IsolatedCalls> writing = new TreeMap<>();
+
     private MetadataMark last = new MetadataMark(Map.of());
 
     private MetadataMarks(MetaServer meta, List<StoreDirectory> directories) {
@@ -100,9 +105,12 @@ final class MetadataMarks implements Closeable {
         for (StoreDirectory directory : directories) {
             FileSystem disk = directory.existing(StoreDirectory.DISK);
             try {
-                if (disk.exists(DiskIdentity.FILE_NAME)) {
-                    mark.write(disk);
-                }
+                writing.computeIfAbsent(directory.path(), _ -> new IsolatedCalls("metadata-mark", DISK_PATIENCE))
+                        .run(() -> {
+                            if (disk.exists(DiskIdentity.FILE_NAME)) {
+                                mark.write(disk);
+                            }
+                        });
             } catch (IOException | RuntimeException e) {
                 // A failing or full disk is told of elsewhere. An older mark is a weaker guard, never a wrong one.
                 LOG.debug("{} wasn't told how far the metadata are", directory.path(), e);

@@ -1,5 +1,7 @@
 package io.coffer.deploy.server;
 
+import io.coffer.common.concurrent.Threads;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +12,11 @@ import org.jspecify.annotations.Nullable;
  * when the command ends by itself, whose own exit code counts then. Thread-safe.
  */
 public final class StopSignal implements AutoCloseable {
+    private static final int FAILED = 1;
+
+    /** Requests that are under way get up to 30 seconds of it. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
     private final IntSupplier exitCode;
     private final Thread hook = new Thread(this::stop, "stop");
     private final CountDownLatch never = new CountDownLatch(1);
@@ -28,10 +35,23 @@ public final class StopSignal implements AutoCloseable {
 
     private void stop() {
         Runnable started = server;
-        if (started != null) {
-            started.run();
+        boolean ended = started == null || endsInTime(started);
+        Runtime.getRuntime().halt(ended ? exitCode.getAsInt() : FAILED);
+    }
+
+    /** Raft and RocksDB can't be closed while their disk hangs. Everything acknowledged is durable without that. */
+    private static boolean endsInTime(Runnable end) {
+        Thread ending = Threads.PLATFORM.unstarted("stopping", end);
+        ending.start();
+        try {
+            if (ending.join(PATIENCE)) {
+                return true;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
-        Runtime.getRuntime().halt(exitCode.getAsInt());
+        System.err.println("coffer: the server did not stop in time, perhaps because a disk does not answer");
+        return false;
     }
 
     /** The server has started: from now on {@code end} ends it in good order. */

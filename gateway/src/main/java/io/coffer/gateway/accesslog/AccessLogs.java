@@ -1,5 +1,6 @@
 package io.coffer.gateway.accesslog;
 
+import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -150,8 +151,8 @@ public final class AccessLogs implements AccessLog {
      */
     public AutoCloseable start(FileSystem home, ClusterMapCache maps, NodeId self) {
         open(home);
-        ExecutorService shippers =
-                Executors.newFixedThreadPool(AT_A_TIME, Thread.ofVirtual().factory());
+        // Platform threads, because they read and delete files of the spool, whose disk may hang.
+        ExecutorService shippers = Executors.newFixedThreadPool(AT_A_TIME, new NamedThreads("access-log"));
         // A platform thread, because a gateway that is busy with requests keeps virtual threads waiting.
         Thread ticker = Thread.ofPlatform().name("access-logs").daemon().start(() -> tickUntilInterrupted(shippers));
         Thread sweeper = Thread.ofVirtual().start(() -> sweeper().run(() -> GatewayShare.of(maps.get(), self)));

@@ -30,7 +30,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** One of three metaservers, whose disk somebody else fills: the other two go on, and it does so too when there is room. */
+/** One of three metaservers, whose disk is full or hangs: the other two go on, and it does so too when the disk works again. */
 @OwnCluster
 @Tag(Suite.CLUSTER)
 class FullMetaserverIT {
@@ -55,6 +55,19 @@ class FullMetaserverIT {
 
     @Test
     void writesGoOnAndItReturnsByItself() throws Exception {
+        inCluster(this::fillAndFree);
+    }
+
+    @Test
+    void othersLeadWhileItsDiskHangs() throws Exception {
+        inCluster(this::freezeAndThaw);
+    }
+
+    private interface Fault {
+        void run(LoopFileSystem files, S3Client s3) throws Exception;
+    }
+
+    private void inCluster(Fault fault) throws Exception {
         LoopFileSystem.assumePossible(LoopFileSystem.Kind.EXT4);
         Path clusterDirectory = Files.createDirectory(directory.resolve("cluster"));
         try (LoopFileSystem files = LoopFileSystem.make(LoopFileSystem.Kind.EXT4, directory, MEBIBYTES)) {
@@ -65,19 +78,32 @@ class FullMetaserverIT {
                 cluster = started;
                 cluster.awaitMember(NAME);
                 try (S3Client s3 = client()) {
-                    fillAndFree(files, s3);
+                    prepare(s3);
+                    fault.run(files, s3);
                 }
                 cluster.stop();
             }
         }
     }
 
-    private void fillAndFree(LoopFileSystem files, S3Client s3) throws Exception {
+    private void prepare(S3Client s3) {
         for (int i = 0; i < CLIENTS; i++) {
             String bucket = BUCKET + i;
             s3.createBucket(request -> request.bucket(bucket));
         }
         Awaitility.await("it leads the system group").atMost(SOON).until(cluster::systemLeader, NAME::equals);
+    }
+
+    private void freezeAndThaw(LoopFileSystem files, S3Client s3) throws Exception {
+        try (AutoCloseable frozen = files.freeze()) {
+            s3.createBucket(request -> request.bucket("while-it-hangs"));
+            writeSideBySide(s3);
+            assertThat(cluster.values(NAME, "coffer_raft_log_stalled_seconds")).anyMatch(seconds -> seconds > 0);
+        }
+        requireAllAfterItsReturn(s3);
+    }
+
+    private void fillAndFree(LoopFileSystem files, S3Client s3) throws Exception {
         Path other = files.fill();
         // Every block that it frees is taken at once, so it can't store the terms of these elections.
         try (ScheduledExecutorService filler = Executors.newSingleThreadScheduledExecutor()) {
@@ -85,7 +111,10 @@ class FullMetaserverIT {
             cluster.restart(Awaitility.await("another one leads the system group")
                     .atMost(SOON)
                     .until(cluster::systemLeader, leader -> !leader.equals(NAME)));
-            writeWhileItIsFull(s3);
+            writeSideBySide(s3);
+            assertThat(cluster.values(NAME, "coffer_metadata_stopped"))
+                    .as("groups that stopped there")
+                    .contains(1.0);
             try (Stream<Path> votes =
                     Files.find(files.root(), Integer.MAX_VALUE, (file, _) -> file.endsWith("raft-meta"))) {
                 assertThat(votes)
@@ -94,6 +123,10 @@ class FullMetaserverIT {
             }
         }
         Files.delete(other);
+        requireAllAfterItsReturn(s3);
+    }
+
+    private void requireAllAfterItsReturn(S3Client s3) {
         cluster.awaitMember(NAME);
         Awaitility.await("redundancy is whole")
                 .atMost(SOON)
@@ -112,7 +145,7 @@ class FullMetaserverIT {
         }
     }
 
-    private void writeWhileItIsFull(S3Client s3) throws Exception {
+    private void writeSideBySide(S3Client s3) throws Exception {
         Queue<Exception> failures = new ConcurrentLinkedQueue<>();
         List<Thread> clients = IntStream.range(0, CLIENTS)
                 .mapToObj(client -> Thread.ofPlatform().start(() -> write(s3, client, failures)))
@@ -121,9 +154,6 @@ class FullMetaserverIT {
             client.join();
         }
         assertThat(failures).as("requests that failed for good").isEmpty();
-        assertThat(cluster.values(NAME, "coffer_metadata_stopped"))
-                .as("groups that stopped there")
-                .contains(1.0);
     }
 
     private static byte[] body(int client, int number) {

@@ -48,12 +48,16 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.LifeCycle;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * This server's member of one group: proposes, and answers reads. Proposals go straight to Ratis' division, without a client and
  * without Ratis' hand-off to a pool: the caller's thread writes them to the log's queue. Thread-safe.
  */
 public final class ConsensusGroup implements Proposer {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsensusGroup.class);
+
     private final GroupId group;
     private final RaftGroupId raftGroup;
     private final ClientId client = ClientId.randomId();
@@ -65,6 +69,7 @@ public final class ConsensusGroup implements Proposer {
     private final boolean alone;
     private final long kept;
     private final GroupCopies copies;
+    private final LogWatch logWatch;
     private final ReadBarrier barrier = new ReadBarrier(this::checkLeadership);
 
     /** Changes of members that were asked for here and haven't ended. Ratis tells of one only when the new members have caught up. */
@@ -94,6 +99,8 @@ public final class ConsensusGroup implements Proposer {
         this.alone = alone;
         this.kept = kept;
         this.copies = copies;
+        RaftLog log = division.getRaftLog();
+        this.logWatch = new LogWatch(() -> lastEntry(log), log::getFlushIndex);
         copies.opened(division.getRaftLog(), machine.retention(), machine.integrity());
     }
 
@@ -373,7 +380,7 @@ public final class ConsensusGroup implements Proposer {
     /** How it is, in figures. */
     public RaftFigures figures() {
         RaftLog log = division.getRaftLog();
-        long last = lastEntry(log);
+        long last = logWatch.lastEntry();
         long committed = log.getLastCommittedIndex();
         return new RaftFigures(
                 division.getRaftConf().getCurrentPeers().size(),
@@ -384,7 +391,29 @@ public final class ConsensusGroup implements Proposer {
                 Math.max(0, last + 1 - Math.max(0, log.getStartIndex())),
                 Math.max(0, appliedIndex() - machine.checkpointIndex()),
                 machine.sinceCheckpoint().toMillis() / 1000.0,
+                logWatch.stalledSeconds(),
                 machine.differs());
+    }
+
+    /**
+     * Looks once a second whether the log's disk hangs. A leader then hands the group over: it commits nothing that it has not synced itself,
+     * while its heartbeats keep the others from electing another one.
+     */
+    void watchLog() {
+        if (failure().isPresent() || !division.getInfo().getLifeCycleState().isRunning()) {
+            return;
+        }
+        logWatch.tick();
+        int stalled = logWatch.stalledSeconds();
+        if (stalled == Limits.HUNG_LOG_SECONDS) {
+            LOG.error("group {}: the disk of its log has not answered for {} seconds", group.value(), stalled);
+        }
+        if (!alone && stalled >= Limits.STALLED_LEADER_SECONDS && leads()) {
+            handOver(LogWatch.TICK).exceptionally(why -> {
+                LOG.debug("group {} was not handed over", group.value(), why);
+                return null;
+            });
+        }
     }
 
     /** Of a group that has stopped, possibly just now, the last one applied. */

@@ -249,7 +249,7 @@ final class GroupCopier implements Retention.Member {
             if (closing) {
                 throw hasEnded();
             }
-            if (System.nanoTime() - since > Limits.COPY_PATIENCE.toNanos()) {
+            if (System.nanoTime() - since > Limits.COPY_LAG.toNanos()) {
                 owner.failed(this, new IOException("its disk doesn't answer"));
                 since = System.nanoTime();
             }

@@ -36,6 +36,12 @@ final class Limits {
     /** A member that hasn't answered for this long can't be reached. */
     static final Duration SILENT_FOLLOWER = Duration.ofSeconds(2);
 
+    /** A leader whose log has stalled for this long hands its group over, well before the callers give up. */
+    static final int STALLED_LEADER_SECONDS = 4;
+
+    /** A log that has stalled for this long is on a disk that hangs. */
+    static final int HUNG_LOG_SECONDS = 10;
+
     /** How often a group that stopped on a full disk looks whether there is room again. */
     static final Duration ROOM_CHECKS = Duration.ofSeconds(2);
 
@@ -74,7 +80,10 @@ final class Limits {
     /** Nothing is kept for members that are behind when less than such a part of the disk is free. */
     static final int SPARE_PART = 20;
 
-    /** A copy of the metadata whose disk takes longer to store an entry is given up until it answers. */
+    /** A copy that stores an entry this much later than the log is given up until it answers. The entry's request can still succeed then. */
+    static final Duration COPY_LAG = Duration.ofSeconds(5);
+
+    /** How long other calls to the disk of a copy are waited for. */
     static final Duration COPY_PATIENCE = Duration.ofSeconds(10);
 
     /** A group whose members differ is logged again after this time, if more entries differ. */

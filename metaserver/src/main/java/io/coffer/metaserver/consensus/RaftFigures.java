@@ -11,6 +11,7 @@ package io.coffer.metaserver.consensus;
  * @param logEntries that the log here still holds
  * @param checkpointLag entries that were applied here since the newest checkpoint
  * @param checkpointSeconds since the newest checkpoint, or since the start if none was taken since
+ * @param stalledSeconds for how long entries have waited for the disk here without any being synced
  * @param differs whether an entry was found, since the group was opened here, that has changed something else here than on the leader
  */
 public record RaftFigures(
@@ -22,4 +23,11 @@ public record RaftFigures(
         long logEntries,
         long checkpointLag,
         double checkpointSeconds,
-        boolean differs) {}
+        int stalledSeconds,
+        boolean differs) {
+
+    /** Whether the disk of the log here has stopped answering. */
+    public boolean hangs() {
+        return stalledSeconds >= Limits.HUNG_LOG_SECONDS;
+    }
+}

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.consensus;
 
+import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
@@ -156,6 +157,7 @@ public final class RaftNode implements Closeable {
                 node.add(group);
             }
             node.openFound();
+            Threads.PLATFORM.unstarted("log-watch", node::watchLogs).start();
             return node;
         } catch (IOException | RuntimeException e) {
             try {
@@ -447,6 +449,22 @@ public final class RaftNode implements Closeable {
         } catch (IOException | RuntimeException e) {
             LOG.warn("group {} can't be opened again yet", group.value(), e);
             return false;
+        }
+    }
+
+    private void watchLogs() {
+        try {
+            while (!closing.await(LogWatch.TICK.toMillis(), TimeUnit.MILLISECONDS)) {
+                for (ConsensusGroup group : groups.values()) {
+                    try {
+                        group.watchLog();
+                    } catch (RuntimeException e) {
+                        LOG.debug("group {} is being closed", group.id().value(), e);
+                    }
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -1,0 +1,55 @@
+package io.coffer.metaserver.consensus;
+
+import io.coffer.common.io.IsolatedCalls;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/**
+ * Notices that the disk of a group's log hangs: entries wait to be synced, and none is. It counts ticks and not time, so that a pause of the
+ * whole process does not count. Thread-safe; one thread ticks.
+ */
+final class LogWatch {
+    static final Duration TICK = Duration.ofSeconds(1);
+
+    private final LongSupplier last;
+    private final LongSupplier synced;
+
+    /** Ratis holds the log's lock while it waits for room in the queue to a disk that hangs. */
+    private final IsolatedCalls locked = new IsolatedCalls("log-end", TICK);
+
+    private long syncedBefore = Long.MIN_VALUE;
+    private volatile int stalledSeconds;
+
+    /**
+     * @param last the index of the log's last entry; may block
+     * @param synced the index of the last entry on the disk; never blocks
+     */
+    LogWatch(LongSupplier last, LongSupplier synced) {
+        this.last = last;
+        this.synced = synced;
+    }
+
+    /** The index of the last entry. If the log is blocked, at least one entry waits behind those that are synced. */
+    long lastEntry() {
+        try {
+            return locked.call(last::getAsLong);
+        } catch (IOException e) {
+            return synced.getAsLong() + 1;
+        }
+    }
+
+    /** Call it once a second. */
+    void tick() {
+        long end = lastEntry();
+        long now = synced.getAsLong();
+        int before = stalledSeconds;
+        stalledSeconds = end > now && now == syncedBefore ? before + 1 : 0;
+        syncedBefore = now;
+    }
+
+    /** For how long entries have waited without any being synced. */
+    int stalledSeconds() {
+        return stalledSeconds;
+    }
+}
