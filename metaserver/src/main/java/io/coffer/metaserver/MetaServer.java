@@ -442,26 +442,6 @@ public final class MetaServer implements Closeable {
                 .toList();
     }
 
-    /** Why this server can't serve now; empty if it can. */
-    public Optional<String> notReady() {
-        return status().stream()
-                .flatMap(group ->
-                        obstacle(group)
-                                .map(what -> "metadata group " + group.group().value() + " " + what)
-                                .stream())
-                .findFirst();
-    }
-
-    private static Optional<String> obstacle(GroupStatus group) {
-        if (group.failure().isPresent()) {
-            return Optional.of("has stopped");
-        }
-        if (group.raft().hangs()) {
-            return Optional.of("waits for its disk, which does not answer");
-        }
-        return group.leader().isEmpty() ? Optional.of("has no leader") : Optional.empty();
-    }
-
     /** How long each node has been silent, as far as it was heard here: by the leader of the system group alone. */
     public Map<NodeId, Duration> silence() {
         ClusterMember joined = cluster;

@@ -29,6 +29,7 @@ import io.coffer.deploy.server.CacheConfig;
 import io.coffer.deploy.server.CofferServer;
 import io.coffer.deploy.server.DefaultPolicy;
 import io.coffer.deploy.server.Endpoints;
+import io.coffer.deploy.server.MetadataReadiness;
 import io.coffer.deploy.server.Metrics;
 import io.coffer.deploy.server.RootCredentials;
 import io.coffer.deploy.server.ServerConfig;
@@ -150,7 +151,7 @@ final class MetaserverProcess implements RoleProcess {
                             audit,
                             config.outbound().guards(),
                             Sources.NONE,
-                            meta::notReady,
+                            () -> MetadataReadiness.notReady(meta),
                             meta.clock(),
                             random));
             opened.add(gateway.identities().start());

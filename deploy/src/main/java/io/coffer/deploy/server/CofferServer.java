@@ -191,7 +191,7 @@ public final class CofferServer implements AutoCloseable {
                                     config.federation(),
                                     config.tls(),
                                     config.s3().listen()),
-                            meta::notReady,
+                            () -> MetadataReadiness.notReady(meta),
                             () -> hasAllCopies(meta),
                             metrics::scrape,
                             () -> ClusterMap.EMPTY,
