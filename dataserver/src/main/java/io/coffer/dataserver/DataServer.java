@@ -38,7 +38,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -48,7 +47,6 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -391,26 +389,16 @@ public final class DataServer implements AutoCloseable {
         ObeyedMaps obeyed = obeying(maps);
         RepairEngine engine = new RepairEngine(
                 new RepairEngine.Surroundings(
-                        node,
-                        inProcess,
-                        stores,
-                        obeyed,
-                        group,
-                        copyThreads,
-                        this::doubtfulVolumes,
-                        clock,
-                        ticker,
-                        random),
+                        node, inProcess, stores, obeyed, group, copyThreads, clock, ticker, random),
                 pace,
                 queue);
         RepairRate rate = new RepairRate(ticker);
         store.reportRepair(() -> new RepairReport(
-                rate.perSecond(engine.done().copiedBytes()), engine.waitingChunks(), engine.progress()));
+                rate.perSecond(engine.done().copiedBytes()),
+                engine.waitingChunks()
+                        + disks.stream().mapToInt(ChunkDisk::unreportedChunks).sum(),
+                engine.progress()));
         return RunningRepair.start(engine, new StrayChunks(node, inProcess, stores, obeyed), copyThreads, threads);
-    }
-
-    private Map<DiskId, Set<VolumeId>> doubtfulVolumes() {
-        return disks.stream().collect(Collectors.toMap(ChunkDisk::id, ChunkDisk::doubtfulVolumes));
     }
 
     /** Starts to look for the disks that are missing, and takes them in once they are there. Close it before the repair. */

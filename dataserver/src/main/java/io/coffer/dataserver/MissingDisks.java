@@ -7,6 +7,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.dataserver.background.DoubtfulMembers;
 import io.coffer.dataserver.background.NodeRegistration;
 import io.coffer.dataserver.background.SystemGroup;
 import io.coffer.dataserver.chunk.ChunkDisk;
@@ -85,6 +86,7 @@ final class MissingDisks implements AutoCloseable {
             ChunkDisk disk = joining.getFirst();
             // The cluster first: from then on it knows that the disk has missed something.
             registration.add(node, disk.status());
+            DoubtfulMembers.report(group, disk.doubts().pending());
             server.join(disk, epochs);
             joining.removeFirst();
             LOG.info("disk {} is at {} now", disk.id(), disk.path());

@@ -323,7 +323,6 @@ final class DataServerTest {
                         group::map,
                         new SystemGroup(group, time, random),
                         Runnable::run,
-                        Map::of,
                         time,
                         time,
                         random),

@@ -4,6 +4,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,12 @@ public interface ChunkStore {
 
     /** Chunks deleted with one call. */
     int MAX_DELETES = 1000;
+
+    /**
+     * For so long after it has asked for a commit, a writer may rely on the answer. If its write counts only later, it asks whether the chunk is
+     * still there. A disk that may have lost chunks waits as long before it compares itself, so one of the two notices a loss.
+     */
+    Duration COMMIT_LEASE = Duration.ofSeconds(1);
 
     /** What a store says of a figure that it does not keep. */
     long UNKNOWN = -1;
@@ -59,7 +66,12 @@ public interface ChunkStore {
      */
     List<Deletion> deleteAll(List<ChunkAddress> chunks);
 
-    /** Whether the disk has the chunk, be it damaged or not. */
+    /**
+     * Whether the disk has the chunk, as far as it knows without reading it. A chunk whose file is known to be lost is not there, although lists
+     * name it until it is repaired or deleted.
+     *
+     * @throws ChunkException CORRUPT if the chunk was found damaged and has not been repaired; DISK_FAILED, STALE_EPOCH, UNAVAILABLE
+     */
     boolean has(ChunkAddress chunk) throws ChunkException;
 
     /**
@@ -93,7 +105,7 @@ public interface ChunkStore {
      * <p>A disk that takes no writes learns the epoch in memory only: it has no commits to stop, and learns it again from the first
      * request after it was mounted anew.
      *
-     * @throws ChunkException STALE_EPOCH if the disk knows a newer one
+     * @throws ChunkException STALE_EPOCH if the disk knows a newer one; UNAVAILABLE until its node has registered after a start
      */
     void fence(DiskId disk, VolumeId volume, long epoch) throws ChunkException;
 

@@ -21,6 +21,14 @@ public final class DiskMaintenance {
     /** Erasing goes on while this many batches are full, then the others get a turn. */
     private static final int ERASE_ROUNDS = 16;
 
+    private static final long INSPECT_FILES_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A search for damaged chunks reads the whole index. */
+    private static final long SEARCH_DAMAGE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** While chunks are moved or repaired, erasing costs a flush of the index, and waits so long for more to erase. */
+    private static final long FLUSH_TO_ERASE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final ChunkDisk disk;
     private final MaintenanceRates rates;
     private final List<UpkeepJob> jobs;
@@ -28,14 +36,17 @@ public final class DiskMaintenance {
     private double scrubBytes;
     private long sinceCheck = CHECK_SPACE_NANOS;
     private long sinceObeyed = STORE_OBEYED_NANOS;
-    private boolean damageReported;
+    private long sinceInspection;
+    private long sinceSearch = SEARCH_DAMAGE_NANOS;
+    private long sinceErasing;
 
     public DiskMaintenance(ChunkDisk disk, MaintenanceRates rates, long random) {
         this.disk = disk;
         this.rates = rates;
         jobs = List.of(
-                job("reporting damaged chunks", elapsed -> reportDamaged()),
-                job("erasing", elapsed -> erase()),
+                job("inspecting files", this::inspectFiles),
+                job("reporting damaged chunks", this::reportDamaged),
+                job("erasing", this::erase),
                 job("freeing", elapsed -> free()),
                 job("looking at the space", this::checkSpace),
                 job("noting the cluster map", this::storeObeyed),
@@ -53,14 +64,28 @@ public final class DiskMaintenance {
         jobs.forEach(job -> job.run(elapsedNanos));
     }
 
-    private void reportDamaged() throws ChunkException {
-        if (!damageReported) {
-            disk.reportDamaged();
-            damageReported = true;
+    private void inspectFiles(long elapsedNanos) {
+        sinceInspection += elapsedNanos;
+        if (sinceInspection >= INSPECT_FILES_NANOS) {
+            sinceInspection = 0;
+            disk.doubts().inspectFiles();
         }
     }
 
-    private void erase() throws ChunkException {
+    private void reportDamaged(long elapsedNanos) throws ChunkException {
+        sinceSearch += elapsedNanos;
+        if (sinceSearch >= SEARCH_DAMAGE_NANOS && disk.hasDamageToReport()) {
+            sinceSearch = 0;
+            disk.reportDamaged();
+        }
+    }
+
+    private void erase(long elapsedNanos) throws ChunkException {
+        sinceErasing += elapsedNanos;
+        if (sinceErasing < FLUSH_TO_ERASE_NANOS && disk.reclaim().mustFlushBeforeErasing()) {
+            return;
+        }
+        sinceErasing = 0;
         for (int round = 0; round < ERASE_ROUNDS && disk.reclaim().eraseDead() > 0; round++) {
             // The next batch.
         }

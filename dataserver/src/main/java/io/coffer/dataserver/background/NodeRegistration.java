@@ -35,10 +35,11 @@ public final class NodeRegistration {
 
     /**
      * Lets the disks know the epochs that volumes have by now, so that a writer from before the node was away is refused. To be done before
-     * it serves; can be repeated when it failed.
+     * it serves; can be repeated when it failed. The disks then take no fence until {@link #run} has told the cluster how far they are.
      */
     public void learnEpochs(NodeId node) throws MetadataUnavailableException, RefusedException, InterruptedException {
         learnEpochs(group.map(), node);
+        own.refuseFences(true);
     }
 
     /**
@@ -55,6 +56,8 @@ public final class NodeRegistration {
         for (DiskStatus status : disks) {
             add(node.id(), status);
         }
+        DoubtfulMembers.report(group, own.doubts());
+        own.refuseFences(false);
         ClusterMap map = group.map();
         for (Disk known : map.disks().values().stream()
                 .sorted(Comparator.comparing(disk -> disk.id().value()))

@@ -31,7 +31,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -59,7 +58,7 @@ public final class ChunkDisk implements AutoCloseable {
     private final BusyChunks busy = new BusyChunks();
     private final ChunkCounters counters = new ChunkCounters();
     private final Map<VolumeId, Long> epochs;
-    private final Set<VolumeId> doubtful;
+    private final DiskDoubts doubts;
     private final ChunkReads reads;
     private final IndexWriter indexWriter;
     private final DamagedChunks damaged;
@@ -97,10 +96,10 @@ public final class ChunkDisk implements AutoCloseable {
         try {
             Recovery.Outcome outcome = new Recovery(disk, index, found, uses).run(known);
             epochs.putAll(outcome.epochs());
-            doubtful = outcome.doubtful();
             indexWriter = new IndexWriter(
                     "index " + directory.path(), index, disk, uses, recent, outcome.nextDead(), shared.threads);
             damaged = new DamagedChunks(disk, indexWriter, hot, counters, this::address, shared.corruptions);
+            doubts = new DiskDoubts(disk, uses, indexWriter, damaged, outcome.doubtful());
             reads = new ChunkReads(
                     directory.path(),
                     disk.health(),
@@ -353,6 +352,10 @@ public final class ChunkDisk implements AutoCloseable {
         LocalChunkWriter.Ending ending = new LocalChunkWriter.Ending() {
             @Override
             public void admit() throws ChunkException {
+                if (region.segment().isLost()) {
+                    throw new ChunkException(
+                            ChunkError.DISK_FAILED, region.segment() + " of disk " + path() + " is lost");
+                }
                 admitCommit(descriptor.address(), purpose, mine);
             }
 
@@ -383,6 +386,9 @@ public final class ChunkDisk implements AutoCloseable {
             (purpose == WritePurpose.MOVE ? counters.movedBytes : counters.repairedChunks)
                     .add(purpose == WritePurpose.MOVE ? entry.length() : 1);
             indexWriter.submit(new IndexChange.Replace(key, now, entry, region));
+        }
+        if (region.segment().isLost()) { // during the sync
+            doubts.raise(region.segment());
         }
     }
 
@@ -451,6 +457,19 @@ public final class ChunkDisk implements AutoCloseable {
         return reads.lookup(key);
     }
 
+    /** See {@link io.coffer.common.chunk.ChunkStore#has}. */
+    boolean has(ChunkKey key) throws ChunkException {
+        disk.health().requireReadable();
+        ChunkEntry entry = lookup(key);
+        if (entry == null || doubts.isLost(entry)) {
+            return false;
+        }
+        if (entry.state() == ChunkEntry.State.CORRUPT) {
+            throw new ChunkException(ChunkError.CORRUPT, key + " is damaged on disk " + path());
+        }
+        return true;
+    }
+
     ChunkReads reads() {
         return reads;
     }
@@ -459,17 +478,24 @@ public final class ChunkDisk implements AutoCloseable {
         return listing;
     }
 
-    /** Tells the listener of all chunks that are known to be damaged; reads the whole index. */
-    public void reportDamaged() throws ChunkException {
-        listing.damaged((key, entry) -> damaged.report(key, entry, "was found damaged earlier"));
+    /** Whether {@link #reportDamaged} may find chunks that the listener does not know and has room for. */
+    public boolean hasDamageToReport() {
+        return damaged.isSearchDue();
     }
 
-    /**
-     * Volumes of which acknowledged chunks may be missing here, because not all of the disk could be read when it was opened: to be compared
-     * with their other members.
-     */
-    public Set<VolumeId> doubtfulVolumes() {
-        return doubtful;
+    /** Tells the listener of all chunks that are known to be damaged; reads the whole index. */
+    public void reportDamaged() throws ChunkException {
+        damaged.search(listing, doubts::isLost);
+    }
+
+    /** About how many damaged chunks wait for room in the listener. */
+    public int unreportedChunks() {
+        return damaged.dropped();
+    }
+
+    /** The volumes of which acknowledged chunks may be missing here. */
+    public DiskDoubts doubts() {
+        return doubts;
     }
 
     private ChunkAddress address(ChunkKey key, ChunkEntry entry) {

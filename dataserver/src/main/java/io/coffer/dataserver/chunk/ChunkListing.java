@@ -78,13 +78,12 @@ final class ChunkListing {
         }
     }
 
-    /** All chunks that are known to be damaged; reads the whole index. */
-    void damaged(BiConsumer<ChunkKey, ChunkEntry> found) throws ChunkException {
+    /** All chunks; reads the whole index. */
+    void all(BiConsumer<ChunkKey, ChunkEntry> found) throws ChunkException {
+        indexWriter.await(false);
         try {
             index.chunks(null, (key, entry) -> {
-                if (entry.state() == ChunkEntry.State.CORRUPT) {
-                    found.accept(key, entry);
-                }
+                found.accept(key, entry);
                 return true;
             });
         } catch (IndexException e) {

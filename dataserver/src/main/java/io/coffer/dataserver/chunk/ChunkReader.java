@@ -81,7 +81,10 @@ final class ChunkReader {
             } finally {
                 segment.unpin();
             }
-        } catch (SegmentDamagedException | EOFException e) {
+        } catch (SegmentDamagedException e) {
+            return Outcome.MISMATCH;
+        } catch (EOFException e) {
+            segment.lose(segment + " is cut off");
             return Outcome.MISMATCH;
         }
     }

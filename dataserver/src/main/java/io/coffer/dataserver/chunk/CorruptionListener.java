@@ -10,4 +10,9 @@ public interface CorruptionListener {
 
     /** Somebody says that a chunk should be here, and isn't. */
     default void missing(ChunkAddress chunk) {}
+
+    /** Whether it drops further chunks now, so that they have to be told again later. */
+    default boolean isFull() {
+        return false;
+    }
 }

@@ -1,12 +1,15 @@
 package io.coffer.dataserver.chunk;
 
 import io.coffer.common.chunk.ChunkAddress;
+import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.format.ChunkEntry;
 import io.coffer.dataserver.format.ChunkKey;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +29,11 @@ final class DamagedChunks {
     private final ChunkCounters counters;
     private final BiFunction<ChunkKey, ChunkEntry, ChunkAddress> addresses;
     private final CorruptionListener listener;
+
+    /** Reports that the listener had no room for. */
+    private final AtomicInteger dropped = new AtomicInteger();
+
+    private volatile boolean searchWanted = true;
 
     /** @param addresses under which chunks are repaired */
     DamagedChunks(
@@ -50,12 +58,61 @@ final class DamagedChunks {
             LOG.error("disk {}: {} at {} {}", disk.directory().path(), key, entry.place(), what);
             mark(key, entry, ChunkEntry.State.CORRUPT);
         }
-        listener.damaged(addresses.apply(key, entry), what);
+        tell(() -> listener.damaged(addresses.apply(key, entry), what));
+    }
+
+    private void tell(Runnable report) {
+        boolean full = listener.isFull();
+        if (!full) {
+            report.run();
+        }
+        if (full || listener.isFull()) {
+            dropped.incrementAndGet();
+        }
+    }
+
+    /** About how many chunks wait for room in the listener. */
+    int dropped() {
+        return dropped.get();
+    }
+
+    /** The index has chunks of which the listener may not know. */
+    void askForSearch() {
+        searchWanted = true;
+    }
+
+    boolean isSearchDue() {
+        return (searchWanted || dropped() > 0) && !listener.isFull();
+    }
+
+    /**
+     * Reads the whole index and tells the listener of the damaged chunks. Of those in lost segments it tells only the single copies: the others
+     * are found by comparing their member, which is behind.
+     */
+    void search(ChunkListing listing, Predicate<ChunkEntry> isLost) throws ChunkException {
+        searchWanted = false;
+        int droppedBefore = dropped();
+        try {
+            listing.all((key, entry) -> {
+                if (entry.state() == ChunkEntry.State.CORRUPT) {
+                    report(key, entry, "was found damaged earlier");
+                } else if (entry.scheme().width() == 1 && isLost.test(entry)) {
+                    tell(() -> listener.missing(addresses.apply(key, entry)));
+                }
+            });
+        } catch (ChunkException e) {
+            askForSearch();
+            throw e;
+        }
+        dropped.addAndGet(-droppedBefore);
     }
 
     /** An I/O error kept the chunk from being read; says what that means for the caller. */
     ChunkException unreadable(ChunkKey key, ChunkEntry entry, IOException e) {
-        ChunkException failure = disk.health().readFailed(entry.place().segment(), e);
+        // Repair reads a single copy again and again. A place that is known to be bad says nothing new about the disk.
+        ChunkException failure = entry.state() == ChunkEntry.State.CORRUPT
+                ? new ChunkException(ChunkError.DISK_FAILED, key + " can't be read: " + e.getMessage(), e)
+                : disk.health().readFailed(entry.place().segment(), e);
         report(key, entry, "can't be read: " + e.getMessage());
         return failure;
     }

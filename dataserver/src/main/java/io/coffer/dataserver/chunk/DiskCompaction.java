@@ -107,7 +107,9 @@ public final class DiskCompaction {
         } catch (ChunkException e) {
             throw e;
         } catch (IOException e) {
-            disk.health().readFailed(current.segment.id(), e);
+            if (!current.segment.isLost()) {
+                disk.health().readFailed(current.segment.id(), e);
+            }
             LOG.warn("disk {}: {} can't be compacted: {}", chunks.path(), current.segment, e.getMessage());
             over = true;
         } finally {
@@ -134,6 +136,7 @@ public final class DiskCompaction {
             boolean possible = segment.phase() == Segment.Phase.FULL
                     && segment.kind() == SegmentHeader.Kind.DATA
                     && segment.isSettled()
+                    && !segment.isLost()
                     && !stuck.contains(new RecordPlace(segment.id(), segment.generation(), 0));
             if (possible) {
                 double live = liveness(segment);

@@ -1,6 +1,7 @@
 package io.coffer.dataserver.chunk;
 
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.cluster.Disk;
 import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.disk.Segment;
 import io.coffer.dataserver.format.DeadRecord;
@@ -73,9 +74,20 @@ public final class DiskReclaim {
         if (records.isEmpty()) {
             return 0;
         }
+        if (mustFlushBeforeErasing()) {
+            indexWriter.await(true);
+        }
         indexWriter.submit(erase(records));
         nextErase = records.getLast().number() + 1;
         return records.size();
+    }
+
+    /**
+     * Whether the durable index may name a dead record. If that were erased, and a crash cost the file with the chunk's new record, the chunk
+     * would count as present. A full disk cannot afford the flush, because erasing is its way to get room.
+     */
+    public boolean mustFlushBeforeErasing() {
+        return indexWriter.hasUnflushedReplacements() && disk.health().state() == Disk.State.HEALTHY;
     }
 
     private IndexChange.Erased erase(List<DeadRecord> records) throws ChunkException {
@@ -141,6 +153,7 @@ public final class DiskReclaim {
                     && segment.phase() == Segment.Phase.FULL
                     && segment.kind() == SegmentHeader.Kind.DATA
                     && segment.isSettled()
+                    && !segment.isLost()
                     && trimmed.add(segment.id())) {
                 bytes += disk.trim(segment);
             }

@@ -147,7 +147,9 @@ public final class DiskScrub {
                     throw failure; // it may pass
                 }
             }
-            reportAll(current.segment, e.getMessage());
+            if (!current.segment.isLost()) { // else its chunks count as missing already
+                reportAll(current.segment, e.getMessage());
+            }
             over = true;
         }
         if (over) {

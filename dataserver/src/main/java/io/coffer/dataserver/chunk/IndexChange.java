@@ -103,6 +103,32 @@ sealed interface IndexChange {
         }
     }
 
+    /** The file of a segment is missing, cut off or without its header. */
+    record Lost(Segment segment) implements IndexChange {
+        @Override
+        public void addTo(IndexUpdate update) {
+            update.lost(segment);
+        }
+
+        @Override
+        public boolean wantsFlush() {
+            return true;
+        }
+    }
+
+    /** The cluster map knows that the disk may lack chunks of a volume. */
+    record DoubtReported(long volume) implements IndexChange {
+        @Override
+        public void addTo(IndexUpdate update) {
+            update.doubt(volume, false);
+        }
+
+        @Override
+        public boolean wantsFlush() {
+            return true;
+        }
+    }
+
     /** All marks of a record were told before this. */
     record MarksSettled(Region region) implements IndexChange {
         @Override

@@ -33,6 +33,8 @@ final class IndexUpdate {
     private final Set<Long> touched = new LinkedHashSet<>();
     private long nextDead;
     private long appendedBytes;
+    private boolean beginsSegment;
+    private boolean replaces;
 
     IndexUpdate(ChunkIndex index, LocalDisk disk, SegmentUses uses, long nextDead) {
         this.index = index;
@@ -51,6 +53,7 @@ final class IndexUpdate {
     void put(ChunkKey key, ChunkEntry entry) {
         set(key, entry);
         RecordPlace place = entry.place();
+        beginsSegment |= !uses.knows(place.segment(), place.generation());
         uses.change(place.segment(), place.generation(), use -> use.withLive(entry.recordBytes(), 1));
         touched.add(place.segment());
         appendedBytes += entry.recordBytes();
@@ -60,6 +63,7 @@ final class IndexUpdate {
     void replace(ChunkKey key, ChunkEntry old, ChunkEntry entry) {
         dies(old);
         put(key, entry);
+        replaces = true;
     }
 
     void remove(ChunkKey key, ChunkEntry old) {
@@ -109,6 +113,18 @@ final class IndexUpdate {
         batch.put(volume, epoch);
     }
 
+    /** See {@link IndexBatch#doubt}. */
+    void doubt(long volume, boolean doubted) {
+        batch.doubt(volume, doubted);
+    }
+
+    /** Makes the next start read the header of a lost segment, if the index still has the segment. */
+    void lost(Segment segment) {
+        if (uses.knows(segment.id(), segment.generation())) {
+            touched.add(segment.id());
+        }
+    }
+
     /** What became of the region is in this batch. */
     void settle(Region region) {
         region.settle();
@@ -142,6 +158,16 @@ final class IndexUpdate {
 
     long nextDead() {
         return nextDead;
+    }
+
+    /** Whether it has the first chunk of a segment. */
+    boolean beginsSegment() {
+        return beginsSegment;
+    }
+
+    /** Whether a chunk gets another record in it. */
+    boolean replaces() {
+        return replaces;
     }
 
     long appendedBytes() {
@@ -182,7 +208,7 @@ final class IndexUpdate {
                 segment.volume(),
                 segment.member(),
                 segment.size(),
-                full,
+                full && !segment.isLost(),
                 segment.covered(),
                 use.liveBytes(),
                 use.liveRecords(),

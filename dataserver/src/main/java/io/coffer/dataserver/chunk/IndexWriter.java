@@ -60,6 +60,8 @@ final class IndexWriter implements AutoCloseable {
     /** Read by others: how many changes were taken from the queue and aren't applied yet. */
     private volatile int underWay;
 
+    private volatile boolean unflushedReplacements;
+
     IndexWriter(
             String name,
             ChunkIndex index,
@@ -108,6 +110,11 @@ final class IndexWriter implements AutoCloseable {
     /** Whether so much waits that nothing new should be begun. */
     boolean isBehind() {
         return backlog() > Limits.MAX_WAITING_INDEX_CHANGES;
+    }
+
+    /** Whether the durable index still names a record whose chunk was moved or repaired. */
+    boolean hasUnflushedReplacements() {
+        return unflushedReplacements;
     }
 
     int backlog() {
@@ -193,6 +200,11 @@ final class IndexWriter implements AutoCloseable {
             change.addTo(update);
             flush |= change.wantsFlush();
         }
+        // A start notices that a file is missing only if the durable index names it.
+        flush |= update.beginsSegment();
+        if (update.replaces()) {
+            unflushedReplacements = true;
+        }
         nextDead = update.nextDead();
         bytesSinceFlush += update.appendedBytes();
         changesSinceFlush += changes.size();
@@ -203,6 +215,7 @@ final class IndexWriter implements AutoCloseable {
         withPatience(() -> index.apply(update.finish(false)));
         if (flush) {
             withPatience(index::flush);
+            unflushedReplacements = false;
             bytesSinceFlush = 0;
             changesSinceFlush = 0;
         }

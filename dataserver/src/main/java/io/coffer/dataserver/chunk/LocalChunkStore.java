@@ -42,6 +42,7 @@ public final class LocalChunkStore implements OwnChunks {
 
     private final CorruptionListener corruptions;
     private volatile Supplier<RepairReport> repair = () -> RepairReport.IDLE;
+    private volatile boolean refusesFences;
     private final LongAdder clientBytes = new LongAdder();
 
     /** A store that has nothing repaired. */
@@ -204,7 +205,7 @@ public final class LocalChunkStore implements OwnChunks {
 
     @Override
     public boolean has(ChunkAddress chunk) throws ChunkException {
-        return diskOf(chunk).lookup(ChunkKey.of(chunk)) != null;
+        return diskOf(chunk).has(ChunkKey.of(chunk));
     }
 
     @Override
@@ -235,12 +236,27 @@ public final class LocalChunkStore implements OwnChunks {
 
     @Override
     public void fence(DiskId disk, VolumeId volume, long epoch) throws ChunkException {
+        if (refusesFences) {
+            throw new ChunkException(ChunkError.UNAVAILABLE, "the node has not registered its disks yet");
+        }
         ChunkDisk fenced = disk(disk);
         long known = epochs.merge(volume, epoch, Math::max);
         if (known > epoch) {
             throw ChunkDisk.staleEpoch(volume, known, epoch);
         }
         fenced.fence(volume, epoch);
+    }
+
+    @Override
+    public void refuseFences(boolean refuse) {
+        refusesFences = refuse;
+    }
+
+    @Override
+    public List<Doubt> doubts() {
+        return disks.values().stream()
+                .flatMap(disk -> disk.doubts().pending().stream())
+                .toList();
     }
 
     @Override

@@ -4,9 +4,19 @@ import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkWriter;
+import java.util.List;
 
 /** This node's chunks, to be brought up to what the other nodes have. */
 public interface OwnChunks extends ChunkStore {
     /** Opens a writer for a chunk that may exist: once committed, it takes the place of what is there. For repair. */
     ChunkWriter replace(ChunkDescriptor descriptor) throws ChunkException;
+
+    /** The possible losses that the cluster map does not show yet. Does not wait for a disk. */
+    List<Doubt> doubts();
+
+    /**
+     * Refuses fences, or takes them again. Every proof of another member begins with a fence, and no proof may rest on a disk that has started
+     * until the cluster map says what it may have lost.
+     */
+    void refuseFences(boolean refuse);
 }

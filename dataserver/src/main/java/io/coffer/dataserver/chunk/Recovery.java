@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -87,9 +86,9 @@ final class Recovery {
     /**
      * What the disk continues with.
      *
-     * @param doubtful volumes of which acknowledged chunks may be missing here, because not all could be read
+     * @param doubtful volumes of which acknowledged chunks may be missing here; see {@link DiskDoubts}
      */
-    record Outcome(long nextDead, Map<VolumeId, Long> epochs, Set<VolumeId> doubtful) {}
+    record Outcome(long nextDead, Map<VolumeId, Long> epochs, Set<Long> doubtful) {}
 
     /** What is behind the end of the index's knowledge of a segment. */
     private static final class Tail {
@@ -134,15 +133,20 @@ final class Recovery {
             scan(tail);
         }
         applyDeletes();
+        Set<Long> doubtful = doubtful(known);
+        doubtful.forEach(volume -> update.doubt(volume, true));
         finish(tails, complete);
-        return new Outcome(update.nextDead(), epochs, doubtful(known));
+        return new Outcome(update.nextDead(), epochs, doubtful);
     }
 
-    private Set<VolumeId> doubtful(Map<Long, SegmentEntry> known) {
-        Set<Long> volumes = new HashSet<>();
+    /** The volumes that may have lost chunks of which the index knows nothing, and those of earlier starts that were never reported. */
+    private Set<Long> doubtful(Map<Long, SegmentEntry> known) throws IndexException {
+        Set<Long> volumes = new HashSet<>(index.doubts());
         for (Segment segment : disk.segments()) {
             SegmentEntry entry = known.get(segment.id());
-            if (segment.phase() == Segment.Phase.DAMAGED && (entry == null || !entry.full())) {
+            boolean incomplete = segment.phase() == Segment.Phase.DAMAGED
+                    || segment.isLost() && segment.phase() != Segment.Phase.FREE;
+            if (incomplete && (entry == null || !entry.full())) {
                 volumes.add(segment.volume());
             }
         }
@@ -151,10 +155,10 @@ final class Recovery {
                 volumes.add(entry.volume());
             }
         }
-        // A rebuild steps over records with a damaged header, and of some segments nobody knows whose they were.
-        return rebuild && records > 0 || volumes.contains(0L)
-                ? Set.copyOf(epochs.keySet())
-                : volumes.stream().map(VolumeId::new).collect(Collectors.toSet());
+        if (rebuild && records > 0) { // it steps over records with a damaged header, and does not notice missing files
+            volumes.add(DiskDoubts.EVERY_VOLUME);
+        }
+        return volumes;
     }
 
     /** What must be scanned of a segment, or null if nothing. */
@@ -169,7 +173,8 @@ final class Recovery {
         }
         uses.set(segment.id(), SegmentUse.of(entry));
         segment.continueAt(entry.covered());
-        return !scannable || entry.full() || counters.closed() ? null : new Tail(segment, entry.covered());
+        boolean isCovered = entry.full() || counters.closed();
+        return !scannable || isCovered || segment.wasMissingAtStart() ? null : new Tail(segment, entry.covered());
     }
 
     private void readHeaders(List<Tail> tails) throws IOException {
@@ -244,8 +249,10 @@ final class Recovery {
                 tail.from,
                 why.getMessage());
         tail.segment.keepFrom(tail.from);
-        disk.health().readFailed(tail.segment.id(), why);
-        disk.health().requireReadable();
+        if (!(why instanceof SegmentDamagedException)) {
+            disk.health().readFailed(tail.segment.id(), why);
+            disk.health().requireReadable();
+        }
     }
 
     private void scan(Tail tail) throws IOException {

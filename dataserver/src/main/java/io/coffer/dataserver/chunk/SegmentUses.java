@@ -32,6 +32,12 @@ final class SegmentUses {
         return use.liveRecords() == 0 && (segment.kind() == SegmentHeader.Kind.DATA || use.lastDead() < erasedBefore);
     }
 
+    /** Whether the index has been told of this generation of the segment. */
+    boolean knows(long segment, long generation) {
+        SegmentUse use = uses.get(segment);
+        return use != null && use.generation() == generation;
+    }
+
     void set(long segment, SegmentUse use) {
         uses.put(segment, use);
     }

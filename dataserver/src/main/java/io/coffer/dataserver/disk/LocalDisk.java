@@ -134,11 +134,22 @@ public final class LocalDisk implements AutoCloseable {
         return table.get(id);
     }
 
+    /** See {@link SegmentTable#inspectFiles}. */
+    public long inspectFiles(long after, int limit) {
+        return table.inspectFiles(after, limit);
+    }
+
+    /** Returns each segment once after it was {@linkplain Segment#lose lost}, and null if there is no further one. */
+    public @Nullable Segment pollLost() {
+        return table.pollLost();
+    }
+
     /** Continues a segment that isn't full, or fills the pool with it if it is free; only before the start. */
     public void reopen(Segment segment) {
         if (segment.phase() == Segment.Phase.FREE) {
             table.pool(segment);
         } else if (segment.phase() == Segment.Phase.FULL
+                && !segment.isLost()
                 && segment.kind() == SegmentHeader.Kind.DATA
                 && segment.tail() < segment.size()) {
             segment.open(openSegments.adopt(segment));
@@ -213,7 +224,7 @@ public final class LocalDisk implements AutoCloseable {
         try {
             long holes = 0;
             for (DeadRecord record : records) {
-                holes += erase(segment.file(), record);
+                holes += erase(segment, record);
             }
             sync(segment.file());
             return OptionalLong.of(holes);
@@ -222,9 +233,13 @@ public final class LocalDisk implements AutoCloseable {
         }
     }
 
-    private long erase(StorageFile file, DeadRecord record) throws ChunkException {
+    private long erase(Segment segment, DeadRecord record) throws ChunkException {
+        StorageFile file = segment.file();
         long offset = record.place().offset();
         try {
+            if (segment.isLost() && offset >= file.size()) {
+                return 0; // a write would lengthen the file and hide that it is cut off
+            }
             if (record.recordBytes() >= minHoleBytes() && punch(file, offset, record.recordBytes())) {
                 return record.recordBytes();
             }

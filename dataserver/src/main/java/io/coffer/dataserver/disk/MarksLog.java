@@ -1,6 +1,7 @@
 package io.coffer.dataserver.disk;
 
 import io.coffer.common.checksum.BlockChecksums;
+import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.dataserver.format.Mark;
 import io.coffer.dataserver.format.RecordContent;
@@ -106,6 +107,9 @@ final class MarksLog {
             region = segment.reserve(recordBytes);
         } catch (IOException e) { // nothing was written: its file can't be opened
             throw health.readFailed(segment.id(), e);
+        }
+        if (region == null && segment.isLost()) {
+            throw new ChunkException(ChunkError.UNAVAILABLE, segment + " is lost");
         }
         if (region == null) {
             throw new IllegalStateException("a new marks segment has no room for " + recordBytes + " bytes");

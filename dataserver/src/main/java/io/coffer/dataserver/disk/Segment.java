@@ -6,6 +6,7 @@ import io.coffer.dataserver.format.SegmentEntry;
 import io.coffer.dataserver.format.SegmentHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ public final class Segment {
         /** Takes no more records. */
         FULL,
         /**
-         * Not all of it can be read, or the file is missing or another's. Until a start that can read all of it, nothing is appended, and
+         * Not all of it can be read, or the file is another's. Until a start that can read all of it, nothing is appended, and
          * neither the file nor what the index knows of it is given up.
          */
         DAMAGED,
@@ -54,6 +55,8 @@ public final class Segment {
     private volatile @Nullable StorageFile file;
     private volatile boolean used;
     private volatile Phase phase;
+    private final AtomicBoolean lost = new AtomicBoolean();
+    private volatile boolean missingAtStart;
 
     /** Null until the file was opened once. */
     private volatile @Nullable SegmentHeader header;
@@ -98,6 +101,35 @@ public final class Segment {
         segment.member = entry.member();
         segment.tail = entry.covered();
         return segment;
+    }
+
+    /** A segment in which the index has live records, and of which a start finds no file. */
+    static Segment missing(SegmentFiles files, SegmentEntry entry) {
+        Segment segment = known(files, entry, Phase.FULL);
+        segment.missingAtStart = true;
+        segment.lose(segment + " is missing");
+        return segment;
+    }
+
+    /**
+     * Notes that the file is missing, cut off or without its header. The segment takes no more records, and its chunks count as missing until
+     * they are written elsewhere. Reads still try it, because a part of it may be the last copy.
+     */
+    public void lose(@Nullable String reason) {
+        if (phase != Phase.GONE && !lost.getAndSet(true)) {
+            close();
+            files.lost(this, reason);
+        }
+    }
+
+    /** See {@link #lose}. */
+    public boolean isLost() {
+        return lost.get();
+    }
+
+    /** Whether the start found no file, so that there is nothing to scan. */
+    public boolean wasMissingAtStart() {
+        return missingAtStart;
     }
 
     private void become(SegmentHeader formatted) {
@@ -200,6 +232,9 @@ public final class Segment {
             known = unchecked ? files.openUnchecked(id) : files.open(this);
 
             file = known;
+        } catch (SegmentDamagedException e) {
+            lose(e.getMessage());
+            throw e;
         } finally {
             fileLock.unlock();
         }
@@ -336,7 +371,7 @@ public final class Segment {
         boolean reserved = false;
         try {
             synchronized (tailLock) {
-                if (phase == Phase.OPEN && tail + length <= size) {
+                if (phase == Phase.OPEN && !isLost() && tail + length <= size) {
                     Region region = new Region(this, new RecordPlace(id, generation, tail), length, lastUnsettled);
                     if (firstUnsettled == null) {
                         firstUnsettled = region;

@@ -15,6 +15,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +40,8 @@ final class SegmentFiles {
 
     /** Opened ones in the order they were opened; guarded by itself. */
     private final ArrayDeque<Segment> opened = new ArrayDeque<>();
+
+    private final Queue<Segment> newlyLost = new ConcurrentLinkedQueue<>();
 
     SegmentFiles(FileSystem files, DiskId disk, boolean readOnly, int maxOpen) {
         this.files = files;
@@ -104,9 +109,44 @@ final class SegmentFiles {
         }
     }
 
+    /**
+     * Checks that a segment's file is in its directory and has its full length, and reads nothing of it. The file is opened by its name, because
+     * an open file goes on working after it was deleted.
+     */
+    void inspect(Segment segment) {
+        if (segment.isLost()) {
+            return;
+        }
+        try (StorageFile file = open(segment.id(), OpenMode.READ)) {
+            long size = file.size();
+            if (size < segment.size()) {
+                segment.lose("%s is cut off after %d of %d bytes".formatted(segment, size, segment.size()));
+            }
+        } catch (SegmentDamagedException e) {
+            segment.lose(e.getMessage());
+        } catch (IOException e) {
+            LOG.debug("{} cannot be inspected now", segment, e);
+        }
+    }
+
+    void lost(Segment segment, @Nullable String reason) {
+        LOG.error("disk {}: {}; its chunks count as missing", files, reason);
+        newlyLost.add(segment);
+    }
+
+    /** Returns each lost segment once, and null if there is no further one. */
+    @Nullable
+    Segment pollLost() {
+        return newlyLost.poll();
+    }
+
     /** Opens a segment's file whatever it says of itself, which is overwritten then. */
     StorageFile openToFormat(long id) throws IOException {
-        return files.open(path(id), OpenMode.READ_WRITE);
+        try {
+            return files.open(path(id), OpenMode.READ_WRITE);
+        } catch (FileNotFoundException e) {
+            throw files.exists(DiskIdentity.FILE_NAME) ? new SegmentDamagedException(path(id) + " is missing") : e;
+        }
     }
 
     /** Counts a segment's file as open, and closes idle ones if there are too many. */

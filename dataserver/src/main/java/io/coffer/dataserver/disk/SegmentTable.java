@@ -13,6 +13,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -61,7 +62,7 @@ final class SegmentTable {
     }
 
     /**
-     * Finds the segments of the disk. What the index knows of full ones with something alive in them is believed, all others are looked at.
+     * Finds the segments of the disk. Of full ones with live records only the length is checked; of all others the header is read too.
      *
      * @param known by id
      */
@@ -77,13 +78,14 @@ final class SegmentTable {
             Long id = SegmentFiles.id(name).orElse(null);
             if (id != null) {
                 nextId.accumulateAndGet(id + 1, Math::max);
-                segments.put(id, load(id, known.get(id)));
+                Segment segment = load(id, known.get(id));
+                open.inspect(segment);
+                segments.put(id, segment);
             }
         }
         for (SegmentEntry entry : known.values()) {
             if (!segments.containsKey(entry.id()) && entry.liveRecords() > 0) {
-                LOG.error("disk {}: segment {} is missing", files, SegmentFiles.path(entry.id()));
-                segments.put(entry.id(), Segment.known(open, entry, Segment.Phase.DAMAGED));
+                segments.put(entry.id(), Segment.missing(open, entry));
             }
         }
     }
@@ -106,10 +108,12 @@ final class SegmentTable {
         try {
             SegmentHeader header = open.header(id);
             health.readSucceeded();
+            if (entry != null && entry.liveRecords() > 0 && header.generation() < entry.generation()) {
+                throw new SegmentDamagedException(SegmentFiles.path(id) + " is an older file than the index names");
+            }
             boolean free = header.kind() == SegmentHeader.Kind.DATA && header.volume() == 0;
             return Segment.formatted(open, header, free ? Segment.Phase.FREE : Segment.Phase.FULL);
         } catch (SegmentDamagedException | SegmentUnreadableException e) {
-            LOG.error("disk {}: {}; it stays as it is until the next start", files, e.getMessage());
             if (e instanceof SegmentUnreadableException) {
                 health.readFailed(id, e);
                 health.requireReadable();
@@ -117,8 +121,27 @@ final class SegmentTable {
             SegmentEntry last = entry != null
                     ? entry
                     : new SegmentEntry(id, SegmentHeader.Kind.DATA, 0, 0, 0, 0, true, 0, 0, 0, 0, 0);
-            return Segment.known(open, last, Segment.Phase.DAMAGED);
+            Segment damaged = Segment.known(open, last, Segment.Phase.DAMAGED);
+            damaged.lose(e.getMessage() + ", and stays as it is until the next start");
+            return damaged;
         }
+    }
+
+    /** Inspects the files of at most so many segments with ids above {@code after}; returns where to go on, which is 0 after the last one. */
+    long inspectFiles(long after, int limit) {
+        List<Segment> next = segments.values().stream()
+                .filter(segment -> segment.id() > after)
+                .sorted(Comparator.comparingLong(Segment::id))
+                .limit(limit)
+                .toList();
+        next.forEach(open::inspect);
+        return next.size() < limit ? 0 : next.getLast().id();
+    }
+
+    /** See {@link SegmentFiles#pollLost}. */
+    @Nullable
+    Segment pollLost() {
+        return open.pollLost();
     }
 
     /** Puts a segment that holds nothing into the pool without formatting it again: at start. */
@@ -197,7 +220,7 @@ final class SegmentTable {
     }
 
     /**
-     * Formats the next free segment for a new use. Null if there is none, or if it is pinned: a reader that knows it from before it was freed
+     * Formats the next free segment for a new use. Null if there is none, or if it is lost or pinned: a reader that knows it from before it was freed
      * looks at it for a moment.
      */
     private @Nullable Segment reuse(ArrayDeque<Segment> pool, long volume, int member) throws IOException {
@@ -205,10 +228,19 @@ final class SegmentTable {
         synchronized (pool) {
             free = pool.poll();
         }
-        if (free == null || free.format(nextHeader(free, volume, member), Segment.Phase.OPEN, false)) {
-            return free;
+        if (free == null) {
+            return null;
         }
-        pool(free);
+        try {
+            if (!free.isLost() && free.format(nextHeader(free, volume, member), Segment.Phase.OPEN, false)) {
+                return free;
+            }
+        } catch (SegmentDamagedException e) {
+            free.lose(e.getMessage());
+        }
+        if (!free.isLost() || !delete(free)) {
+            pool(free);
+        }
         return null;
     }
 
@@ -303,6 +335,7 @@ final class SegmentTable {
         try {
             boolean pooling = keep
                     && segment.phase() != Segment.Phase.DAMAGED
+                    && !segment.isLost()
                     && segment.size() == usual
                     && (!data || space.hasRoom(segment.size()));
             return pooling ? formatForPool(segment) : delete(segment);
@@ -318,7 +351,7 @@ final class SegmentTable {
                 pool(segment);
             }
             return formatted;
-        } catch (NoSpaceException e) { // for the holes in it
+        } catch (NoSpaceException | SegmentDamagedException e) { // no space for its holes, or no file
             return delete(segment);
         }
     }

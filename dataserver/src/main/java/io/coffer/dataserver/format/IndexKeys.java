@@ -10,6 +10,7 @@ public final class IndexKeys {
     public static final byte SEGMENT = 'S';
     public static final byte DEAD = 'D';
     public static final byte EPOCH = 'V';
+    public static final byte DOUBT = 'U';
 
     private static final byte COUNTERS = 'M';
     private static final int CHUNK_BYTES = 29;

@@ -169,6 +169,13 @@ public final class ChunkIndex implements AutoCloseable {
         return epochs;
     }
 
+    /** See {@link IndexBatch#doubt}. */
+    public List<Long> doubts() throws IndexException {
+        List<Long> volumes = new ArrayList<>();
+        scan(IndexKeys.DOUBT, (number, value) -> volumes.add(number));
+        return volumes;
+    }
+
     /** Empty if nothing was ever written. */
     public Optional<IndexCounters> counters() throws IndexException {
         byte[] value = table.get(IndexKeys.counters());

@@ -51,6 +51,12 @@ public final class IndexBatch {
         return this;
     }
 
+    /** Notes that chunks of a volume may be missing, or deletes the note. Volume 0 stands for every volume. */
+    public IndexBatch doubt(long volume, boolean doubted) {
+        changes.add(new IndexTable.Change(IndexKeys.numbered(IndexKeys.DOUBT, volume), doubted ? new byte[0] : null));
+        return this;
+    }
+
     public IndexBatch put(IndexCounters counters) {
         changes.add(new IndexTable.Change(IndexKeys.counters(), counters.encode()));
         return this;

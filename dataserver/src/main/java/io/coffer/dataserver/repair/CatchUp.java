@@ -33,7 +33,7 @@ final class CatchUp implements RepairStep {
 
     private final RepairParts parts;
     private final BehindMembers members;
-    private final DoubtfulMembers doubtful;
+    private final LossReports losses;
     private final RepairTally tally;
 
     private BehindMembers.@Nullable Slot slot;
@@ -41,10 +41,10 @@ final class CatchUp implements RepairStep {
     private long counted;
     private volatile @Nullable MemberProgress progress;
 
-    CatchUp(RepairParts parts, BehindMembers members, DoubtfulMembers doubtful, RepairTally tally) {
+    CatchUp(RepairParts parts, BehindMembers members, LossReports losses, RepairTally tally) {
         this.parts = parts;
         this.members = members;
-        this.doubtful = doubtful;
+        this.losses = losses;
         this.tally = tally;
     }
 
@@ -75,8 +75,8 @@ final class CatchUp implements RepairStep {
     }
 
     private @Nullable Comparison begin() throws MetadataUnavailableException, RefusedException, InterruptedException {
+        losses.report();
         ClusterMap map = parts.maps().get();
-        doubtful.tell(map);
         Optional<BehindMembers.Slot> next = members.take(map);
         if (next.isEmpty()) {
             return null;
@@ -100,6 +100,10 @@ final class CatchUp implements RepairStep {
 
     private Duration advance(Comparison current)
             throws ChunkException, MetadataUnavailableException, RefusedException, InterruptedException {
+        Duration early = losses.untilCommitsExpire();
+        if (early.isPositive()) {
+            return early;
+        }
         RepairBudget.Grant grant = parts.budget().grant(parts.maps().get(), current.volume());
         if (grant.bytes() <= 0) {
             return parts.budget().pause();
@@ -125,7 +129,7 @@ final class CatchUp implements RepairStep {
             postpone(current.shortage());
             return Duration.ZERO;
         }
-        if (hasLostASource(current.volume(), now.index())) {
+        if (!current.knowsSetbacks() && hasLostASource(current.volume(), now.index())) {
             postpone("a member that counted as complete has lost chunks meanwhile");
             return Duration.ZERO;
         }
@@ -133,7 +137,10 @@ final class CatchUp implements RepairStep {
         return Duration.ZERO;
     }
 
-    /** A member that was current when a comparison began may have come back as an old image of its disk before it was listed. */
+    /**
+     * A member that was current when a comparison began may have come back as an old image of its disk before it was listed. Until the cluster's
+     * version counts setbacks, this finds at least those that are still behind.
+     */
     private boolean hasLostASource(Volume compared, int index)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         Volume now = parts.group().ask(new GetMemberMarks(compared.id(), index)).volume();
@@ -146,7 +153,11 @@ final class CatchUp implements RepairStep {
     private void tell(Comparison done, MemberProgress now)
             throws ChunkException, MetadataUnavailableException, RefusedException, InterruptedException {
         Volume volume = done.volume();
-        parts.group().tell(new MemberCaughtUp(volume.id(), now.index(), volume.epoch(), done.marks(), done.sequence()));
+        long sequence = done.sequence();
+        losses.report(); // a loss during the comparison is a mark, which refuses the command
+        parts.group()
+                .tell(new MemberCaughtUp(
+                        volume.id(), now.index(), volume.epoch(), done.marks(), sequence, done.sourceSetbacks()));
         // After each start all members are compared, and nearly all of them lack nothing.
         LOG.atLevel(now.copiedBytes() > 0 ? Level.INFO : Level.DEBUG)
                 .log(

@@ -87,6 +87,18 @@ final class ChunkCopier {
         return error == ChunkError.CORRUPT || error == ChunkError.DISK_FAILED;
     }
 
+    /** Whether a chunk is on this node. One that is known to be damaged counts, because its disk has put it into the repair queue. */
+    boolean isHere(ChunkAddress chunk) throws ChunkException {
+        try {
+            return own.has(chunk);
+        } catch (ChunkException e) {
+            if (e.error() != ChunkError.CORRUPT) {
+                throw e;
+            }
+            return true;
+        }
+    }
+
     ChunkStore store(ChunkSource source) throws ChunkException {
         return stores.of(source.place().node())
                 .orElseThrow(() -> new ChunkException(

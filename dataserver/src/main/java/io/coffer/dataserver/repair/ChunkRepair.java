@@ -47,7 +47,7 @@ final class ChunkRepair {
         ChunkAddress now =
                 new ChunkAddress(chunk.disk(), chunk.volume(), volume.epoch(), chunk.extent(), chunk.index());
         try {
-            if (!damaged && parts.own().has(now)) {
+            if (!damaged && parts.copier().isHere(now)) {
                 return Result.NOT_MISSING;
             }
             return volume.scheme() instanceof ProtectionScheme.Replicated
@@ -67,7 +67,7 @@ final class ChunkRepair {
     private Result copy(Volume volume, ChunkAddress chunk, RepairBudget.Grant grant) throws ChunkException {
         List<ChunkSource> lacking = new ArrayList<>();
         boolean unreadable = false;
-        for (ChunkSource source : ChunkSource.of(volume, chunk.index())) {
+        for (ChunkSource source : copies(volume, chunk.index())) {
             ChunkCopier.Outcome outcome = parts.copier().copy(volume, source, chunk.index(), chunk.extent());
             switch (outcome.result()) {
                 case COPIED -> {
@@ -85,6 +85,14 @@ final class ChunkRepair {
             }
         }
         return unreadable ? Result.NOT_NOW : Result.GONE;
+    }
+
+    /** A single copy is its own source: it is written again if it can be read after all, and else it waits until it is deleted. */
+    private static List<ChunkSource> copies(Volume volume, int index) {
+        List<ChunkSource> others = ChunkSource.of(volume, index);
+        return others.isEmpty()
+                ? List.of(new ChunkSource(index, volume.members().get(index).place()))
+                : others;
     }
 
     /** Any other chunk of the extent tells its length. */

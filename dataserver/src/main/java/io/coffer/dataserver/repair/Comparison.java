@@ -16,12 +16,14 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.metadata.cluster.MarksReply;
+import io.coffer.common.metadata.cluster.SlotSetbacks;
 import io.coffer.dataserver.chunk.OwnChunks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +55,7 @@ final class Comparison {
     private final ClusterMap map;
     private final Volume volume;
     private final long marks;
+    private final List<Long> setbacks;
     private final int index;
     private final Member mine;
     private final List<ChunkSource> sources;
@@ -75,6 +78,10 @@ final class Comparison {
     private String unasked = "";
 
     private boolean gapsLeft;
+
+    /** Whether a chunk was left out because places lack it, which need not be those that were compared. */
+    private boolean excusedByLack;
+
     private boolean known;
     private long copiedBytes;
     private long countedBytes = MemberProgress.UNKNOWN;
@@ -95,6 +102,7 @@ final class Comparison {
         this.map = map;
         this.volume = start.volume();
         this.marks = start.marks();
+        this.setbacks = start.setbacks();
         this.index = index;
         this.mine = volume.members().get(index);
         this.sources = new ArrayList<>(ChunkSource.of(volume, index));
@@ -135,6 +143,24 @@ final class Comparison {
 
     long marks() {
         return marks;
+    }
+
+    /** Whether the cluster's version counts the setbacks of slots. */
+    boolean knowsSetbacks() {
+        return !setbacks.isEmpty();
+    }
+
+    /**
+     * The setbacks that the slots had at the beginning, for those on which the result may rest. The others are left out, so that a node
+     * that keeps restarting holds nobody up.
+     */
+    List<SlotSetbacks> sourceSetbacks() {
+        return IntStream.range(0, setbacks.size())
+                .filter(slot -> volume.members().get(slot).isCurrent()
+                        || excusedByLack
+                        || complete.stream().anyMatch(source -> source.index() == slot))
+                .mapToObj(slot -> new SlotSetbacks(slot, setbacks.get(slot)))
+                .toList();
     }
 
     /** The disk's last commit, at or behind what was copied to it. */
@@ -273,7 +299,7 @@ final class Comparison {
     private long take(ChunkSource source, ChunkDescriptor chunk) throws ChunkException {
         ExtentId extent = chunk.address().extent();
         if (chunk.address().index() != source.index()
-                || own.has(new ChunkAddress(mine.disk(), volume.id(), volume.epoch(), extent, index))) {
+                || copier.isHere(new ChunkAddress(mine.disk(), volume.id(), volume.epoch(), extent, index))) {
             return 0;
         }
         if (counting) {
@@ -317,12 +343,11 @@ final class Comparison {
         return lacking;
     }
 
-    /** Whether a place says, after it was fenced, that it has no chunk of the extent. */
+    /** Whether a place says, after it was fenced, that it has no chunk of the extent. Its list also names the chunks that it has lost. */
     private boolean lacks(ChunkSource source, ExtentId extent) {
         try {
-            ChunkStore store = copier.store(source);
-            store.fence(source.place().disk(), volume.id(), volume.epoch());
-            return !store.has(source.chunk(volume, extent));
+            copier.store(source).fence(source.place().disk(), volume.id(), volume.epoch());
+            return copier.find(volume, source, extent).isEmpty();
         } catch (ChunkException e) {
             LOG.debug(
                     "disk {} cannot tell whether it has extent {}: {}",
@@ -335,6 +360,8 @@ final class Comparison {
 
     private void ended(Copy copy) {
         copiedBytes += copy.outcome().bytes();
+        excusedByLack |= copy.outcome().result() == ChunkCopier.Result.ABSENT
+                || copy.outcome().result() == ChunkCopier.Result.SEEMS_NOT_OWED;
         gapsLeft |= switch (copy.outcome().result()) {
             case COPIED, ABSENT, NOT_OWED -> false;
             case SEEMS_NOT_OWED -> !unreadable.staysUnreadable(copy.extent());

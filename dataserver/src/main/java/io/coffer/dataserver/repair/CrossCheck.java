@@ -183,7 +183,7 @@ final class CrossCheck implements RepairStep {
             ChunkAddress mine = new ChunkAddress(check.place.disk(), volume.id(), volume.epoch(), extent, check.index);
             if (chunk.address().index() == other.index()
                     && extent.birthMillis() < bornBefore
-                    && !parts.own().has(mine)) {
+                    && !parts.copier().isHere(mine)) {
                 suspects.add(new Suspect(mine, other, parts.ticker().nanos()));
             }
         }

@@ -3,9 +3,7 @@ package io.coffer.dataserver.repair;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.MemberProgress;
-import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
@@ -14,9 +12,7 @@ import io.coffer.dataserver.chunk.OwnChunks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -54,7 +50,6 @@ public final class RepairEngine {
      * @param stores those of all nodes
      * @param maps the newest cluster map that is known
      * @param copyThreads that wait for disks and other nodes
-     * @param doubtful volumes of which a disk may have lost acknowledged chunks, by disk
      */
     public record Surroundings(
             NodeId node,
@@ -63,7 +58,6 @@ public final class RepairEngine {
             Supplier<ClusterMap> maps,
             SystemGroup group,
             Executor copyThreads,
-            Supplier<Map<DiskId, Set<VolumeId>>> doubtful,
             WallClock clock,
             Ticker ticker,
             RandomGenerator random) {}
@@ -102,14 +96,14 @@ public final class RepairEngine {
                 surroundings.ticker());
         this.queue = queue;
         this.behind = new BehindMembers(surroundings.node(), surroundings.ticker(), MEMBERS_AT_A_TIME);
-        DoubtfulMembers doubtful =
-                new DoubtfulMembers(surroundings.node(), surroundings.group(), surroundings.doubtful());
+        LossReports losses = new LossReports(parts);
         for (int i = 0; i < MEMBERS_AT_A_TIME; i++) {
-            catchUps.add(new CatchUp(parts, behind, doubtful, tally));
+            catchUps.add(new CatchUp(parts, behind, losses, tally));
         }
         CrossCheck crossCheck = new CrossCheck(
                 parts, queue, tally, pace.crossCheckPeriod(), surroundings.clock(), surroundings.random());
-        this.steps = Stream.concat(catchUps.stream(), Stream.of(new QueuedRepairs(parts, queue, tally), crossCheck))
+        this.steps = Stream.concat(
+                        catchUps.stream(), Stream.of(losses, new QueuedRepairs(parts, queue, tally), crossCheck))
                 .toList();
     }
 

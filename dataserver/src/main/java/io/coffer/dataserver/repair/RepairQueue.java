@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Chunks of this node that have to be written again from other members of their volumes, each of them once. What can't be had now waits,
- * longer each time. Bounded: what doesn't fit is found again by the next read, the scrub or the cross-check. Thread-safe.
+ * longer each time. Bounded: a disk tells its damaged chunks again when there is room, and missing ones are found again by a read or the cross-check. Thread-safe.
  */
 public final class RepairQueue implements CorruptionListener {
     private static final Logger LOG = LoggerFactory.getLogger(RepairQueue.class);
@@ -77,6 +77,11 @@ public final class RepairQueue implements CorruptionListener {
         add(chunk, false);
     }
 
+    @Override
+    public synchronized boolean isFull() {
+        return entries.size() >= CAPACITY;
+    }
+
     /** Returns whether it will be repaired. */
     synchronized boolean add(ChunkAddress chunk, boolean damaged) {
         Key key = Key.of(chunk);
@@ -84,7 +89,7 @@ public final class RepairQueue implements CorruptionListener {
         if (known != null && (known.damaged() || !damaged)) {
             return true;
         }
-        if (known == null && entries.size() >= CAPACITY) {
+        if (known == null && isFull()) {
             return false;
         }
         Entry entry = new Entry(chunk, damaged, 0, now(), ++lastNumber);

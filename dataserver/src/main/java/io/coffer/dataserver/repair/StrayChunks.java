@@ -267,14 +267,12 @@ public final class StrayChunks implements RepairStep {
                         new ChunkException(ChunkError.UNAVAILABLE, "node " + member.node() + " can't be reached"));
         ChunkAddress current =
                 new ChunkAddress(member.disk(), volume.id(), volume.epoch(), chunk.extent(), chunk.index());
-        return store.has(current) && (canBeRepaired || isReadable(store, current, descriptor.length()));
-    }
-
-    private static boolean isReadable(ChunkStore store, ChunkAddress chunk, long length) throws ChunkException {
-        ByteBuffer piece = ByteBuffer.allocate(PIECE);
         try {
-            for (long offset = 0; offset < length; offset += PIECE) {
-                store.read(chunk, offset, piece.clear().limit((int) Math.min(PIECE, length - offset)));
+            if (!store.has(current)) {
+                return false;
+            }
+            if (!canBeRepaired) {
+                readThrough(store, current, descriptor.length());
             }
             return true;
         } catch (ChunkException e) {
@@ -286,6 +284,13 @@ public final class StrayChunks implements RepairStep {
                     chunk.extent(),
                     e.getMessage());
             return false;
+        }
+    }
+
+    private static void readThrough(ChunkStore store, ChunkAddress chunk, long length) throws ChunkException {
+        ByteBuffer piece = ByteBuffer.allocate(PIECE);
+        for (long offset = 0; offset < length; offset += PIECE) {
+            store.read(chunk, offset, piece.clear().limit((int) Math.min(PIECE, length - offset)));
         }
     }
 

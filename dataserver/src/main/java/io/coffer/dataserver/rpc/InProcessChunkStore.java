@@ -17,6 +17,7 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PendingCalls;
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.dataserver.chunk.Doubt;
 import io.coffer.dataserver.chunk.LocalChunkStore;
 import io.coffer.dataserver.chunk.LocalChunkWriter;
 import io.coffer.dataserver.chunk.OwnChunks;
@@ -215,6 +216,16 @@ public final class InProcessChunkStore implements OwnChunks, AutoCloseable {
             store.fence(disk, volume, epoch);
             return epoch;
         });
+    }
+
+    @Override
+    public List<Doubt> doubts() {
+        return store.doubts();
+    }
+
+    @Override
+    public void refuseFences(boolean refuse) {
+        store.refuseFences(refuse);
     }
 
     @Override

@@ -51,6 +51,8 @@ public final class OpenStore implements AutoCloseable {
     public ChunkStore called;
 
     public final List<ChunkAddress> damaged = Collections.synchronizedList(new ArrayList<>());
+    public final List<ChunkAddress> missing = Collections.synchronizedList(new ArrayList<>());
+    volatile boolean listenerIsFull;
     private final IndexMemory indexMemory = new IndexMemory(MEMORY_BYTES);
 
     private OpenStore(FileSystem files, String path, DiskOptions options, ChunkMemory memory, long seed)
@@ -62,13 +64,7 @@ public final class OpenStore implements AutoCloseable {
                     files, path, new DiskDirectory.Owner(CLUSTER, NODE, null), 1_700_000_000_000L, random);
             opened = ChunkDisk.open(
                     directory,
-                    new ChunkDisk.Shared(
-                            options,
-                            indexMemory,
-                            memory,
-                            random,
-                            (chunk, what) -> damaged.add(chunk),
-                            Threads.PLATFORM));
+                    new ChunkDisk.Shared(options, indexMemory, memory, random, new Listener(), Threads.PLATFORM));
         } finally {
             if (opened == null) {
                 indexMemory.close();
@@ -77,6 +73,23 @@ public final class OpenStore implements AutoCloseable {
         disk = opened;
         store = new LocalChunkStore(List.of(disk));
         called = store;
+    }
+
+    private final class Listener implements CorruptionListener {
+        @Override
+        public void damaged(ChunkAddress chunk, String what) {
+            damaged.add(chunk);
+        }
+
+        @Override
+        public void missing(ChunkAddress chunk) {
+            missing.add(chunk);
+        }
+
+        @Override
+        public boolean isFull() {
+            return listenerIsFull;
+        }
     }
 
     public static OpenStore on(FileSystem files) throws IOException, DiskRefusedException {

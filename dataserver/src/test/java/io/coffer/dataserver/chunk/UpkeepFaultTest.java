@@ -149,13 +149,14 @@ final class UpkeepFaultTest {
                 store.store.delete(store.address(number));
             }
         }
-        assertThat(store.disk.doubtfulVolumes()).containsExactly(OpenStore.VOLUME);
+        assertThat(store.store.doubts()).extracting(Doubt::volume).containsExactly(OpenStore.VOLUME);
+        store.store.doubts().forEach(doubt -> doubt.reported().run());
         store.tidy();
         store.close();
         rule.stop();
         store = OpenStore.on(files);
         assertReadable(4);
-        assertThat(store.disk.doubtfulVolumes()).isEmpty();
+        assertThat(store.store.doubts()).isEmpty();
         assertThat(store.store.list(store.id(), null, Long.MAX_VALUE, 100)).hasSize(1);
     }
 

@@ -9,6 +9,7 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -21,9 +22,14 @@ import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
+import io.coffer.common.metadata.cluster.ClusterCommand.RaiseClusterVersion;
+import io.coffer.common.metadata.cluster.ClusterQuery.GetMemberMarks;
+import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
+import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeState;
 import io.coffer.common.metadata.cluster.VolumeCommand.MemberCaughtUp;
 import io.coffer.common.time.ManualTime;
+import io.coffer.dataserver.background.NodeRegistration;
 import io.coffer.dataserver.background.SystemGroup;
 import io.coffer.dataserver.chunk.OpenStore;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -34,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -57,6 +62,7 @@ final class RepairEngineTest {
     private static final Duration DAY = Duration.ofDays(1);
 
     private final FaultyFileSystem otherFiles = new FaultyFileSystem(new CrashableFileSystem());
+    private final CrashableFileSystem ownFiles = new CrashableFileSystem();
     private final ManualTime time = new ManualTime(
             OpenStore.extent(1000).birthMillis() + DAY.multipliedBy(2).toMillis());
     private final RepairQueue queue = new RepairQueue(time);
@@ -64,7 +70,6 @@ final class RepairEngineTest {
     @AutoClose
     private final MemoryMetadata metadata = new MemoryMetadata(time);
 
-    private final Map<DiskId, Set<VolumeId>> doubtful = new HashMap<>();
     private final Map<NodeId, ChunkStore> reachable = new HashMap<>();
     private final ExecutorService copyThreads = Executors.newCachedThreadPool();
     private OpenStore here;
@@ -73,7 +78,7 @@ final class RepairEngineTest {
 
     @BeforeEach
     void open() throws Exception {
-        here = OpenStore.numbered(1, new CrashableFileSystem());
+        here = OpenStore.numbered(1, ownFiles);
         there = OpenStore.numbered(2, otherFiles);
         reachable.put(HERE, here.store);
         reachable.put(THERE, there.store);
@@ -112,7 +117,14 @@ final class RepairEngineTest {
                         List.of(mine, other)));
     }
 
+    /** One that has run long enough to compare at once. */
     private RepairEngine engine() {
+        RepairEngine engine = justStarted();
+        time.advance(ChunkStore.COMMIT_LEASE);
+        return engine;
+    }
+
+    private RepairEngine justStarted() {
         ChunkStores stores =
                 node -> otherIsAway && node.equals(THERE) ? Optional.empty() : Optional.ofNullable(reachable.get(node));
         return new RepairEngine(
@@ -123,7 +135,6 @@ final class RepairEngineTest {
                         metadata::map,
                         new SystemGroup(metadata, time, new Random(1)),
                         copyThreads,
-                        () -> doubtful,
                         time,
                         time,
                         new Random(1)),
@@ -396,29 +407,124 @@ final class RepairEngineTest {
         assertThat(engine.done().missing()).isEqualTo(1);
     }
 
+    private void loseSegmentOf(long volume, long number) throws Exception {
+        here.reclaim(); // waits for the index
+        BitRot.deleteFile(ownFiles, OpenStore.bytes(number, CHUNK_BYTES));
+        here.disk.doubts().inspectFiles();
+        assertThat(here.store.has(chunk(here, volume, number))).isFalse();
+    }
+
+    private Member onTheMap(long volume) {
+        return metadata.map().volumes().get(new VolumeId(volume)).members().getFirst();
+    }
+
     @Test
-    void aMemberOfWhichADiskMayHaveLostSomethingIsBroughtUpFirst() throws Exception {
+    void aMemberThatLosesASegmentIsBehindUntilItHasItsChunksAgain() throws Exception {
         for (int volume = 1; volume <= 5; volume++) {
             add(volume, mine());
+            put(here, volume, volume);
             put(there, volume, volume);
         }
-        doubtful.put(here.id(), Set.of(new VolumeId(4)));
         RepairEngine engine = engine();
+        otherIsAway = true;
+        loseSegmentOf(4, 4);
+        runUntil(engine, () -> engine.done().postponed() > 2);
+        assertThat(onTheMap(4).isBehindFromTheStart()).isTrue();
+        otherIsAway = false;
         runUntil(engine, () -> !caughtUp().isEmpty());
         assertThat(caughtUp()).extracting(MemberCaughtUp::volume).containsExactly(new VolumeId(4));
+        assertThat(here.store.has(chunk(here, 4, 4))).isTrue();
         assertIsHere(4, 4);
     }
 
     @Test
-    void aMemberThatCameBackAsAnOldImageDuringAComparisonProvesNothing() throws Exception {
-        Member empty = mine().behindSince(Member.BEHIND_FROM_THE_START);
-        add(1, empty);
-        RepairEngine engine = engine();
-        engine.steps().getFirst().step(); // begins while the other one is current
-        add(1, empty, new Member(THERE, there.id()).behindSince(Member.BEHIND_FROM_THE_START));
+    void aSlotThatMovesIsNotCompleteWhenItsPreviousDiskLosesASegment() throws Exception {
+        put(here, 1, 1);
+        metadata.tell(new ReportDisk(here.id(), Disk.State.HEALTHY, 1, 1, 1));
+        Member successor =
+                new Member(THERE, new DiskId(new UUID(9, 1)), Member.BEHIND_FROM_THE_START, mine().place(), true);
+        add(1, successor);
+        loseSegmentOf(1, 1);
+        runUntil(engine(), () -> here.store.doubts().isEmpty());
+        assertThat(onTheMap(1).previousComplete()).isFalse();
+    }
 
+    @Test
+    void aLostSingleCopyWaitsUntilItIsDeletedAndOneThatCanStillBeReadIsWrittenAgain() throws Exception {
+        metadata.given()
+                .volume(new Volume(
+                        new VolumeId(1),
+                        OpenStore.EPOCH,
+                        "replica-1",
+                        new ProtectionScheme.Replicated(1),
+                        Volume.State.OPEN,
+                        List.of(mine())));
+        put(here, 1, 1);
+        put(here, 1, 2);
+        BitRot.damage(ownFiles, OpenStore.bytes(2, CHUNK_BYTES), 100);
+        loseSegmentOf(1, 1); // its file is still open
+        here.disk.reportDamaged();
+        here.missing.forEach(queue::missing);
+        RepairEngine engine = engine();
+        runUntil(engine, () -> engine.done().repaired() == 1 && engine.done().failed() == 1);
+        assertThat(here.store.has(chunk(here, 1, 1))).isTrue();
+        assertThat(engine.waitingChunks()).isPositive();
+        here.store.delete(chunk(here, 1, 2));
+        runUntil(engine, () -> engine.waitingChunks() == 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {KnownVersions.PROFILES, KnownVersions.DISK_FAULTS})
+    void aMemberThatCameBackAsAnOldImageDuringAComparisonProvesNothing(int version) throws Exception {
+        metadata.tell(new RaiseClusterVersion(version));
+        add(1, mine().behindSince(5));
+        RepairEngine engine = engine();
+        engine.steps().getFirst().step(); // lists the other one, which is an old image by now
+        metadata.tell(new RegisterDisk(metadata.map().disks().get(there.id()), 0));
+        put(there, 1, 7);
+        runUntil(engine, () -> onTheMap(1).isCurrent());
+        assertIsHere(1, 7);
+    }
+
+    @Test
+    void aSourceThatIsSetBackAndCurrentAgainWithinAComparisonProvesNothing() throws Exception {
+        metadata.tell(new RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        add(1, mine().behindSince(5));
+        RepairEngine engine = engine();
+        engine.steps().getFirst().step(); // lists the other one, which is an old image by now
+        metadata.tell(new RegisterDisk(metadata.map().disks().get(there.id()), 0));
+        put(there, 1, 7);
+        long marks = metadata.ask(new GetMemberMarks(new VolumeId(1), 1)).marks();
+        metadata.tell(new MemberCaughtUp(new VolumeId(1), 1, OpenStore.EPOCH, marks, 1));
+        runUntil(engine, () -> onTheMap(1).isCurrent());
+        assertIsHere(1, 7);
+    }
+
+    @Test
+    void aDiskThatHasStartedProvesNothingUntilItIsRegistered() throws Exception {
+        add(1, mine().behindSince(5));
+        NodeRegistration registration =
+                new NodeRegistration(new SystemGroup(metadata, time, new Random(2)), there.store);
+        registration.learnEpochs(THERE);
+        RepairEngine engine = engine();
         runUntil(engine, () -> engine.done().postponed() > 0 || !caughtUp().isEmpty());
-        assertThat(engine.done().postponed()).isOne();
+        assertThat(caughtUp()).isEmpty();
+        registration.run(new Node(THERE, "", ""));
+        runUntil(engine, () -> onTheMap(1).isCurrent());
+    }
+
+    /** This disk has committed the chunk and lost it in a restart. Its writer asks again only if it takes longer than the lease. */
+    @Test
+    void aMemberThatHasStartedWaitsForWritesThatStillHangOnTheOthers() throws Exception {
+        add(1, mine().behindSince(5));
+        RepairEngine engine = justStarted();
+        time.advance(ChunkStore.COMMIT_LEASE.minusMillis(1));
+        for (int step = 0; step < 10; step++) {
+            engine.steps().getFirst().step();
+        }
+        put(there, 1, 7);
+        runUntil(engine, () -> onTheMap(1).isCurrent());
+        assertIsHere(1, 7);
     }
 
     /** One failed write is enough for a disk to count as failed, and what it has is there again when its node is. */

@@ -30,7 +30,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
@@ -81,7 +80,6 @@ final class MissingChunkTest {
                         () -> map,
                         new SystemGroup(metadata.through(Interceptor.unavailable()), WallClock.SYSTEM, new Random(1)),
                         Runnable::run,
-                        Map::of,
                         WallClock.SYSTEM,
                         Ticker.SYSTEM,
                         new Random(1)),

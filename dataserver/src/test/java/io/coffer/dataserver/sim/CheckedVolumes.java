@@ -8,7 +8,6 @@ import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
-import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
@@ -17,6 +16,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.erasure.ErasureCode;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetMemberMarks;
@@ -24,11 +24,14 @@ import io.coffer.common.metadata.cluster.MarksReply;
 import io.coffer.common.metadata.cluster.MissedWrite;
 import io.coffer.common.metadata.cluster.VolumeCommand.MarkBehind;
 import io.coffer.common.time.WallClock;
+import io.coffer.dataserver.format.ChunkKey;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,6 +40,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +52,7 @@ final class CheckedVolumes {
     private static final long PATIENCE_SECONDS = 5;
 
     private final MemoryMetadata metadata;
-    private final ChunkStores stores;
+    private final Function<NodeId, SimulatedNode> nodes;
     private final WallClock clock;
     private final Random random;
 
@@ -81,15 +85,16 @@ final class CheckedVolumes {
         }
     }
 
-    CheckedVolumes(MemoryMetadata metadata, ChunkStores stores, WallClock clock, Random random) {
+    CheckedVolumes(MemoryMetadata metadata, Function<NodeId, SimulatedNode> nodes, WallClock clock, Random random) {
+        this.nodes = nodes;
         this.metadata = metadata;
-        this.stores = stores;
         this.clock = clock;
         this.random = random;
     }
 
     private ChunkStore store(Member member) throws ChunkException {
-        return stores.of(member.node())
+        return nodes.apply(member.node())
+                .reached()
                 .orElseThrow(() -> new ChunkException(ChunkError.UNAVAILABLE, "node " + member.node() + " is away"));
     }
 
@@ -114,7 +119,9 @@ final class CheckedVolumes {
         } finally {
             writers.forEach(ChunkWriter::close);
         }
-        if (volume.members().size() - missed.size() < volume.scheme().writeQuorum() || !isNoted(missed)) {
+        if (volume.members().size() - missed.size() < volume.scheme().writeQuorum()
+                || !isNoted(missed)
+                || !isConfirmed(volume, extent, missed)) {
             orphans.put(extent.number(), extent);
             return false;
         }
@@ -145,6 +152,22 @@ final class CheckedVolumes {
         } catch (ExecutionException | TimeoutException e) {
             return false;
         }
+    }
+
+    /** After the lease of its commits, a write asks the members whether they still have their chunks. */
+    private boolean isConfirmed(Volume volume, Extent extent, List<MissedWrite> missed) {
+        if (clock.millis() - extent.id().birthMillis() < ChunkStore.COMMIT_LEASE.toMillis()) {
+            return true;
+        }
+        for (int index = 0; index < volume.members().size(); index++) {
+            MissedWrite lost = new MissedWrite(
+                    volume.id(), volume.epoch(), index, extent.id().birthMillis());
+            if (!missed.contains(lost) && !has(extent, volume, index, false)) {
+                missed.add(lost);
+                return isNoted(List.of(lost)) && isConfirmed(volume, extent, missed);
+            }
+        }
+        return true;
     }
 
     /** A write under an epoch that is over doesn't count. */
@@ -224,50 +247,73 @@ final class CheckedVolumes {
         return null;
     }
 
-    /** Each member that counts as having everything has every acknowledged extent, unless it can't say. */
+    /**
+     * Each member that counts as current has every acknowledged extent: it says so, unless it can't answer, and the record is in a file on its
+     * disk. So while all members are current, the volume tolerates as many losses as its scheme promises.
+     */
     void checkCurrentMembers() throws RefusedException {
-        for (Extent extent : List.copyOf(acknowledged.values())) {
-            for (int index = 0;
-                    index
-                            < metadata.map()
-                                    .volumes()
-                                    .get(extent.volume())
-                                    .members()
-                                    .size();
-                    index++) {
-                MarksReply before = marks(extent, index);
-                if (before.volume().members().get(index).isCurrent()
-                        && !has(extent, before.volume(), index)
-                        && acknowledged.containsKey(extent.number())
-                        && marks(extent, index).equals(before)) {
-                    fail("member %d counts as complete and lacks %s of %s", index, extent, before.volume());
-                }
+        for (Volume volume : metadata.map().volumes().values()) {
+            for (int index = 0; index < volume.members().size(); index++) {
+                checkIfCurrent(volume.id(), index);
             }
         }
     }
 
-    private MarksReply marks(Extent extent, int index) throws RefusedException {
-        return metadata.ask(new GetMemberMarks(extent.volume(), index));
+    private void checkIfCurrent(VolumeId id, int index) throws RefusedException {
+        List<Extent> owed = acknowledged.values().stream()
+                .filter(extent -> extent.volume().equals(id))
+                .toList();
+        MarksReply before = marks(id, index);
+        Volume volume = before.volume();
+        Member member = volume.members().get(index);
+        SimulatedNode node = nodes.apply(member.node());
+        if (!member.isCurrent()) {
+            return;
+        }
+        boolean isAccountable = node.isAccountable()
+                && node.statuses().stream().anyMatch(status -> status.disk().equals(member.disk()));
+        Set<ChunkKey> records = isAccountable ? node.disk().records() : Set.of();
+        for (Extent extent : owed) {
+            boolean lacks = isAccountable && !records.contains(ChunkKey.of(extent.at(volume, index)))
+                    || !has(extent, volume, index, true);
+            if (lacks
+                    && node.isRegistered()
+                    && !node.mayBeUnaware()
+                    && acknowledged.containsKey(extent.number())
+                    && marks(id, index).equals(before)) {
+                fail("member %d counts as complete and lacks %s of %s", index, extent, volume);
+            }
+        }
     }
 
-    private boolean has(Extent extent, Volume volume, int index) {
+    private MarksReply marks(VolumeId volume, int index) throws RefusedException {
+        return metadata.ask(new GetMemberMarks(volume, index));
+    }
+
+    private boolean has(Extent extent, Volume volume, int index, boolean withoutAnswer) {
         try {
             return store(volume.members().get(index)).has(extent.at(volume, index));
         } catch (ChunkException e) {
-            return true;
+            return withoutAnswer;
         }
     }
 
     /** Returns what is wrong with any copy of any extent outside the excused volumes, or null once each member has each of them whole. */
     @Nullable
     String firstFlaw(Set<VolumeId> excused) {
+        Map<NodeId, Set<ChunkKey>> records = new HashMap<>();
         for (Extent extent : List.copyOf(acknowledged.values())) {
             if (excused.contains(extent.volume())) {
                 continue;
             }
             Volume volume = metadata.map().volumes().get(extent.volume());
             for (int index = 0; index < volume.members().size(); index++) {
-                String failure = read(extent, volume, index);
+                // A deleted file can still be read while it is open.
+                boolean isInAFile = records.computeIfAbsent(
+                                volume.members().get(index).node(),
+                                node -> nodes.apply(node).disk().records())
+                        .contains(ChunkKey.of(extent.at(volume, index)));
+                String failure = isInAFile ? read(extent, volume, index) : "it is in no file";
                 if (failure != null) {
                     return "%s on member %d of %s: %s".formatted(extent, index, volume, failure);
                 }

@@ -7,6 +7,7 @@ import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -16,6 +17,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterCommand.RaiseClusterVersion;
 import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
 import io.coffer.common.sim.Simulation;
 import io.coffer.dataserver.DataServerOptions;
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The life of volumes whose copies or coded chunks are on several nodes: clients write, read and delete while disks fail, hang and lose their power, and while
- * one of them comes back empty, as it was some time ago, or never. Whoever counts as complete must have all that was acknowledged, at any
+ * one of them loses segment files, or comes back empty, as it was some time ago, or never. Whoever counts as complete must have all that was acknowledged, at any
  * time; and once the troubles are over, repair must make all members whole again.
  */
 public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
@@ -92,7 +94,10 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
         simulation = chosen;
         random = chosen.random();
         placement = new SimulatedPlacement(metadata);
-        volumes = new CheckedVolumes(metadata, this::reach, this::millis, random);
+        volumes = new CheckedVolumes(metadata, this::node, this::millis, random);
+        if (random.nextInt(4) > 0) {
+            metadata.tell(new RaiseClusterVersion(KnownVersions.OWN.newest()));
+        }
         found();
         Thread reports = start("reports", this::report);
         int phases = 1 + random.nextInt(MAX_PHASES);
@@ -124,6 +129,10 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
 
     private Optional<ChunkStore> reach(NodeId id) {
         return nodes.stream().filter(node -> node.id().equals(id)).findFirst().flatMap(SimulatedNode::reached);
+    }
+
+    private SimulatedNode node(NodeId id) {
+        return nodes.stream().filter(node -> node.id().equals(id)).findFirst().orElseThrow();
     }
 
     private void found() throws InterruptedException {
@@ -217,6 +226,11 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
     /** What a disk had is gone, or seems to be. */
     private void lose() throws InterruptedException, IOException, RefusedException {
         SimulatedNode node = victim;
+        if (random.nextInt(3) == 0) {
+            loseSegments(node);
+            away.remove(node.id());
+            return;
+        }
         node.kill(random.nextBoolean());
         simulation.sleep(Duration.ofMillis(random.nextInt(10_000)));
         CrashableFileSystem old = images.get(node.id());
@@ -243,6 +257,18 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
             default -> replaceDisk(node);
         }
         away.remove(node.id());
+    }
+
+    /** Under the running process, after it has stopped, or after a crash. */
+    private void loseSegments(SimulatedNode node) throws InterruptedException, IOException {
+        int when = random.nextInt(3);
+        if (when == 1) {
+            node.stop();
+        } else if (when == 2) {
+            node.kill(random.nextBoolean());
+        }
+        node.loseSegments();
+        node.start();
     }
 
     /** An empty disk is a new one only when an operator has said so. */

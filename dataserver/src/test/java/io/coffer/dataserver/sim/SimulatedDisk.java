@@ -10,12 +10,19 @@ import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultRule;
 import io.coffer.common.io.fault.FaultyFileSystem;
 import io.coffer.common.sim.Simulation;
+import io.coffer.dataserver.format.ChunkKey;
+import io.coffer.dataserver.format.RecordContent;
+import io.coffer.dataserver.format.RecordHeader;
+import io.coffer.dataserver.format.SegmentHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** A disk that takes its time and misbehaves as the seed wants, and what became of the process that uses it. */
@@ -28,6 +35,7 @@ final class SimulatedDisk {
 
     private static final long LONGEST_CALL_NANOS = 2_000_000;
     private static final int MAX_REMEMBERED_WRITES = 64;
+    private static final int MAX_SCANS = 1000;
 
     private final Simulation simulation;
     private final Random random;
@@ -200,6 +208,79 @@ final class SimulatedDisk {
             long sectors = Math.max(1, write.length() / SECTOR_BYTES);
             damages++;
             badPlaces.add(new BadPlace(write.path(), write.position() + random.nextLong(sectors) * SECTOR_BYTES));
+        }
+    }
+
+    /** One segment file or many vanish or are cut off, as after a repair of the file system. */
+    void loseSegments() throws IOException {
+        List<String> names = new ArrayList<>(platter.list("segments"));
+        Collections.shuffle(names, random);
+        int count = random.nextBoolean() ? 1 + random.nextInt(3) : names.size();
+        for (String name : names.subList(0, Math.min(count, names.size()))) {
+            String path = "segments/" + name;
+            if (!name.endsWith(".seg")) {
+                continue;
+            }
+            if (random.nextInt(3) > 0) {
+                platter.delete(path);
+            } else {
+                try (StorageFile file = platter.open(path, OpenMode.READ_WRITE)) {
+                    file.truncate(random.nextLong(Math.max(1, file.size() / 2)));
+                    file.sync();
+                }
+            }
+        }
+        platter.syncDirectory("segments");
+    }
+
+    /** The chunks that have a record of full length in a file, whatever the process believes. */
+    Set<ChunkKey> records() {
+        // Other threads go on meanwhile. A record can move out of the way of a scan only by a sync.
+        IOException failure = null;
+        for (int attempt = 0; attempt < MAX_SCANS; attempt++) {
+            CrashableFileSystem scanned = platter;
+            long syncs = scanned.syncs();
+            try {
+                Set<ChunkKey> keys = records(scanned);
+                if (scanned.syncs() == syncs) {
+                    return keys;
+                }
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        throw new AssertionError("the disk never holds still", failure);
+    }
+
+    private static Set<ChunkKey> records(FileSystem files) throws IOException {
+        Set<ChunkKey> keys = new HashSet<>();
+        for (String name : files.exists("segments") ? files.list("segments") : List.<String>of()) {
+            try (StorageFile file = files.open("segments/" + name, OpenMode.READ)) {
+                addRecords(file, keys);
+            }
+        }
+        return keys;
+    }
+
+    private static void addRecords(StorageFile file, Set<ChunkKey> keys) throws IOException {
+        long size = file.size();
+        ByteBuffer page = ByteBuffer.allocate((int) RECORDS_START);
+        if (size < RECORDS_START) {
+            return;
+        }
+        file.readFully(page, 0);
+        SegmentHeader segment = SegmentHeader.decode(page.flip()).orElse(null);
+        for (long at = RECORDS_START; segment != null && at + SECTOR_BYTES <= size; ) {
+            file.readFully(page.clear().limit(SECTOR_BYTES), at);
+            RecordHeader record = page.getLong(0) == 0 // most pages, and every call of the engine costs a turn
+                    ? null
+                    : RecordHeader.decode(page.flip(), segment, at).orElse(null);
+            if (record != null
+                    && record.content() instanceof RecordContent.Chunk chunk
+                    && at + record.dataOffset() + record.length() <= size) {
+                keys.add(chunk.key());
+            }
+            at += record == null ? SECTOR_BYTES : record.recordBytes();
         }
     }
 

@@ -4,6 +4,7 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
@@ -21,6 +22,7 @@ import io.coffer.dataserver.repair.RepairEngine;
 import io.coffer.dataserver.repair.RepairQueue;
 import io.coffer.dataserver.repair.RunningRepair;
 import io.coffer.metaserver.memory.Interceptor;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedNode {
     private static final ClusterId CLUSTER = new ClusterId(new UUID(1, 1));
     private static final Duration BETWEEN_STARTS = Duration.ofSeconds(1);
+
+    /** A running process notices a lost file within seconds, unless its disk hangs or is slow. */
+    private static final Duration TO_NOTICE_A_LOSS = Duration.ofMinutes(3);
 
     private final Surroundings surroundings;
     private final Node self;
@@ -81,9 +86,28 @@ final class SimulatedNode {
         return now == null || now.server == null || !now.registered ? List.of() : now.server.disks();
     }
 
+    /** Whether its running process may not have noticed a lost file yet. */
+    boolean mayBeUnaware() {
+        Process now = process;
+        return now != null && surroundings.simulation().nanos() < now.unawareUntil;
+    }
+
     /** Whether it runs and has told the cluster so. */
     boolean isRegistered() {
         return process != null && process.registered;
+    }
+
+    /** Segment files are lost under the running process. */
+    void loseSegments() throws IOException {
+        disk.loseSegments();
+        if (process != null) {
+            process.unawareUntil = surroundings.simulation().nanos() + TO_NOTICE_A_LOSS.toNanos();
+        }
+    }
+
+    /** Whether its disk works, and the cluster map must show by now what the disk has lost. */
+    boolean isAccountable() {
+        return !mayBeUnaware() && statuses().stream().anyMatch(status -> status.state() != Disk.State.FAILED);
     }
 
     /** What its repair still has to do. */
@@ -161,6 +185,7 @@ final class SimulatedNode {
         private boolean alive = true;
         private boolean serving;
         private boolean registered;
+        private long unawareUntil = Long.MIN_VALUE;
         private @Nullable DataServer server;
         private @Nullable RunningRepair repair;
         private @Nullable AutoCloseable missingDisks;

@@ -235,6 +235,18 @@ public final class ExtentPlacer {
         places.maps().refresh();
     }
 
+    /** The last step before an extent counts; see {@link LateCommits}. */
+    void confirm(ExtentWriter written) throws RequestException, ChunkException {
+        try {
+            if (written.isLate()) {
+                new LateCommits(places, degraded).confirm(written);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ChunkException(ChunkError.UNAVAILABLE, "interrupted", e);
+        }
+    }
+
     /** Notes which members missed an extent that is durable on the others; false if the volume has changed, so that it doesn't count. */
     boolean settle(ExtentWriter written) throws RequestException, ChunkException {
         List<MissedWrite> missed = written.missed().stream()

@@ -5,6 +5,7 @@ import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.remote.SharedBytes;
 import io.coffer.common.cluster.ClusterMap;
@@ -23,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -73,6 +75,11 @@ final class ExtentWriter implements AutoCloseable {
     private final List<@Nullable CompletableFuture<Void>> commits = new ArrayList<>();
     /** Of a code, whose last members get their first bytes late: their refusals are noticed here while the extent can still go elsewhere. */
     private final List<@Nullable CompletableFuture<Void>> openings = new ArrayList<>();
+
+    /** The commits that succeeded within their lease. */
+    private final AtomicInteger promptCommits = new AtomicInteger();
+
+    private long commitNanos;
 
     private @Nullable CommitTally tally;
     private @Nullable ChunkException firstFailure;
@@ -248,15 +255,30 @@ final class ExtentWriter implements AutoCloseable {
         }
         CommitTally counting = new CommitTally(alive());
         tally = counting;
+        commitNanos = System.nanoTime();
         for (int index = 0; index < writers.size(); index++) {
             ChunkWriter writer = writers.get(index);
             if (writer != null) {
                 CompletableFuture<Void> commit =
                         writer.commit(checksums.get(encoder == null ? 0 : index).result());
                 commits.set(index, commit);
-                commit.whenComplete((done, failure) -> counting.settled(failure == null));
+                commit.whenComplete((done, failure) -> {
+                    if (failure == null && isWithinLease()) {
+                        promptCommits.incrementAndGet();
+                    }
+                    counting.settled(failure == null);
+                });
             }
         }
+    }
+
+    private boolean isWithinLease() {
+        return System.nanoTime() - commitNanos < ChunkStore.COMMIT_LEASE.toNanos();
+    }
+
+    /** Once the members that missed it are behind: whether that, or the last commit, came too late to rely on the first commit. */
+    boolean isLate() {
+        return promptCommits.get() < writers.size() && !isWithinLease();
     }
 
     /** Waits until every member answered, but not long for the last when the write quorum has. Throws if the extent does not count. */

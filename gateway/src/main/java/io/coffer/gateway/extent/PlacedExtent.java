@@ -165,6 +165,7 @@ public final class PlacedExtent implements AutoCloseable {
             }
             if (failure == null && !isWorthMoving()) {
                 if (writer.missed().isEmpty() || placer.settle(writer)) {
+                    placer.confirm(writer);
                     release();
                     discardReadable();
                     return;

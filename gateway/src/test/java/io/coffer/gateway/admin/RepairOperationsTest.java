@@ -2,11 +2,17 @@ package io.coffer.gateway.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.cluster.ClusterCommand;
@@ -19,10 +25,20 @@ import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.metaserver.machine.TestGroup;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 class RepairOperationsTest extends AdminFixture {
+    @Test
+    void redundancyIsNotWholeWhileADamagedChunkWaits() {
+        group.given().node(new Node(new NodeId(new UUID(7, 7)), "site/rack/host", ""));
+        assertThat(ok("GET", "/v1/status", "").get("redundancy").asString()).isEqualTo("WHOLE");
+        diskStatuses.add(new DiskStatus(new DiskId(new UUID(7, 8)), "/d", Disk.State.HEALTHY, 1, 1, 0, 0, "")
+                .withRepair(new RepairReport(0, 1, List.of())));
+        assertThat(ok("GET", "/v1/status", "").get("redundancy").asString()).isEqualTo("DEGRADED");
+    }
+
     @Test
     void redundancyIsNotWholeWhileAStandInWaits() {
         for (int version = 2; version <= KnownVersions.ERASURE_CODES; version++) {

@@ -38,6 +38,8 @@ final class MemoryChunkStore implements ChunkStore {
         WRITE,
         COMMIT,
         COMMIT_STALE,
+        /** A commit succeeds, and then the disk comes back as it was before. */
+        LOSES_COMMITS,
         READ_CORRUPT,
         UNAVAILABLE,
         READ_HANGS,
@@ -148,7 +150,9 @@ final class MemoryChunkStore implements ChunkStore {
                 } catch (ChunkException e) {
                     return CompletableFuture.failedFuture(e);
                 }
-                chunks.put(place(address), bytes.toByteArray());
+                if (!faults.getOrDefault(address.disk(), Set.of()).contains(Fault.LOSES_COMMITS)) {
+                    chunks.put(place(address), bytes.toByteArray());
+                }
                 return CompletableFuture.completedFuture(null);
             }
 

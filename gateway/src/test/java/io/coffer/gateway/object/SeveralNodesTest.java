@@ -213,6 +213,17 @@ class SeveralNodesTest {
         }
     }
 
+    /** The first member may have compared itself with the second before that one committed. */
+    @Test
+    void aMemberThatLosesItsChunkWhileTheWriteHangsOnAnotherIsBehind() throws Exception {
+        Volume volume = volume();
+        maps.refresh();
+        fault(volume, 0, MemoryChunkStore.Fault.LOSES_COMMITS);
+        fault(volume, 2, MemoryChunkStore.Fault.COMMIT_HANGS);
+        write(bytes(SHORT), () -> {});
+        assertThat(behind()).extracting(MissedWrite::index).containsExactly(2, 0);
+    }
+
     @Test
     void aLongExtentHearsWhetherItsMembersAreThereBeforeItIsBoundToThem() throws Exception {
         Volume whole = volume();

@@ -13,6 +13,7 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.dataserver.chunk.Doubt;
 import io.coffer.dataserver.chunk.OwnChunks;
 import io.coffer.dataserver.repair.RepairQueue;
 import java.io.ByteArrayOutputStream;
@@ -171,6 +172,7 @@ final class SimulatedChunks implements OwnChunks {
     private final SimulatedNetwork network;
     private final RepairQueue repairs;
     private final Flaw flaw;
+    private boolean refusesFences;
 
     SimulatedChunks(
             List<Content> contents, SimulatedNode node, SimulatedNetwork network, RepairQueue repairs, Flaw flaw) {
@@ -402,8 +404,21 @@ final class SimulatedChunks implements OwnChunks {
     }
 
     @Override
+    public List<Doubt> doubts() {
+        return List.of();
+    }
+
+    @Override
+    public void refuseFences(boolean refuse) {
+        refusesFences = refuse;
+    }
+
+    @Override
     public void fence(DiskId disk, VolumeId volume, long epoch) throws ChunkException {
         call();
+        if (refusesFences) {
+            throw NO_ANSWER;
+        }
         Content content = disk(disk);
         if (flaw == Flaw.NO_FENCES) {
             return;

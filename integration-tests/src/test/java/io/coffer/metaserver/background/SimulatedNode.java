@@ -104,16 +104,7 @@ final class SimulatedNode extends SimulatedNetwork.Host {
         disks.forEach(disk -> disk.setBackUnnoticed = false);
         repair = new RepairEngine(
                 new RepairEngine.Surroundings(
-                        self.id(),
-                        chunks,
-                        cluster,
-                        () -> map,
-                        group,
-                        Runnable::run,
-                        Map::of,
-                        time,
-                        time,
-                        cluster.random),
+                        self.id(), chunks, cluster, () -> map, group, Runnable::run, time, time, cluster.random),
                 new RepairEngine.Pace(Long.MAX_VALUE / 4, Duration.ofHours(1)),
                 queue);
         strays = new StrayChunks(self.id(), chunks, cluster, () -> map);

@@ -226,6 +226,7 @@ class MetadataRowsFormatTest {
                         new RemovedNode(new NodeId(ID), 1_760_000_000_000L),
                         "0a1209776655443322110011ffeeddccbbaa9988108080b3c19c33"),
                 new Golden<>("member marks", ClusterRows.MEMBER_MARKS, 7L, "0000000000000007"),
+                new Golden<>("slot setbacks", ClusterRows.SLOT_SETBACKS, 2L, "0000000000000002"),
                 new Golden<>(
                         "disk report",
                         ClusterRows.DISK_REPORTS,

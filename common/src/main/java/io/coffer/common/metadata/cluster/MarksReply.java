@@ -3,19 +3,25 @@ package io.coffer.common.metadata.cluster;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.metadata.Reply;
 import io.coffer.proto.metadata.ReplyMessages;
+import java.util.List;
 
 /**
  * How often a member of a volume has missed writes.
  *
  * @param volume as it was when the marks were read
+ * @param setbacks of each slot, as in {@link SlotSetbacks}; empty while the cluster's version does not count them
  */
-public record MarksReply(long marks, Volume volume) implements Reply {
+public record MarksReply(long marks, Volume volume, List<Long> setbacks) implements Reply {
+    public MarksReply {
+        setbacks = List.copyOf(setbacks);
+    }
+
     @Override
     public void writeTo(ReplyMessages.Reply.Builder envelope) {
-        envelope.getMarksBuilder().setMarks(marks).setVolume(volume.toMessage());
+        envelope.getMarksBuilder().setMarks(marks).setVolume(volume.toMessage()).addAllSetbacks(setbacks);
     }
 
     public static MarksReply fromMessage(ReplyMessages.MarksReply m) {
-        return new MarksReply(m.getMarks(), Volume.fromMessage(m.getVolume()));
+        return new MarksReply(m.getMarks(), Volume.fromMessage(m.getVolume()), m.getSetbacksList());
     }
 }

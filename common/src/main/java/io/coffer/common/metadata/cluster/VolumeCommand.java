@@ -69,15 +69,25 @@ public sealed interface VolumeCommand<R extends Reply> extends SystemGroupComman
     }
 
     /**
-     * Says that a member has compared itself with the others: it is current from now on. STALE_EPOCH when the volume has changed or
-     * a write was missed meanwhile, which asks for another comparison.
+     * Says that a member has compared itself with the others: it is current from now on. STALE_EPOCH when the volume has changed,
+     * a write was missed or a source was set back meanwhile, which asks for another comparison.
      *
      * @param marks what {@link ClusterQuery.GetMemberMarks} answered before the comparison began
      * @param sequence of the disk's last durable commit, after what was copied: an image from before that lacks it, however old the
      *     extents are
+     * @param sources the slots on which the comparison rests, with their setbacks before it began
      */
-    record MemberCaughtUp(VolumeId volume, int index, long epoch, long marks, long sequence)
+    record MemberCaughtUp(VolumeId volume, int index, long epoch, long marks, long sequence, List<SlotSetbacks> sources)
             implements VolumeCommand<Reply.Done> {
+        public MemberCaughtUp {
+            sources = List.copyOf(sources);
+        }
+
+        /** Without sources. */
+        public MemberCaughtUp(VolumeId volume, int index, long epoch, long marks, long sequence) {
+            this(volume, index, epoch, marks, sequence, List.of());
+        }
+
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
             envelope.getMemberCaughtUpBuilder()
@@ -85,12 +95,18 @@ public sealed interface VolumeCommand<R extends Reply> extends SystemGroupComman
                     .setIndex(index)
                     .setEpoch(epoch)
                     .setMarks(marks)
-                    .setSequence(sequence);
+                    .setSequence(sequence)
+                    .addAllSources(Messages.map(sources, SlotSetbacks::toMessage));
         }
 
         public static MemberCaughtUp fromMessage(CommandMessages.MemberCaughtUp m) {
             return new MemberCaughtUp(
-                    new VolumeId(m.getVolume()), m.getIndex(), m.getEpoch(), m.getMarks(), m.getSequence());
+                    new VolumeId(m.getVolume()),
+                    m.getIndex(),
+                    m.getEpoch(),
+                    m.getMarks(),
+                    m.getSequence(),
+                    Messages.map(m.getSourcesList(), SlotSetbacks::fromMessage));
         }
     }
 }

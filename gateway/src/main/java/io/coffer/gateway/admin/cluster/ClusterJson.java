@@ -137,7 +137,7 @@ final class ClusterJson {
             @Meaning("Why it can't serve; empty when it can.")
             String notReady,
 
-            @Meaning("Redundancy of volumes and metadata groups; not WHOLE while stand-ins wait.")
+            @Meaning("Redundancy of volumes and metadata groups; not WHOLE while stand-ins or damaged chunks wait.")
             String redundancy,
 
             long uptimeSeconds,

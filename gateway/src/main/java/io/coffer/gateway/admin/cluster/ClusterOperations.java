@@ -198,12 +198,15 @@ final class ClusterOperations {
                 silent,
                 parts.copied().getAsBoolean(),
                 GroupSize.wanted(map, List.of(parts.protections().configured())));
+        if (redundancy == Redundancy.WHOLE && (standIns > 0 || RepairOperations.hasWaitingChunks(parts, map))) {
+            redundancy = Redundancy.DEGRADED;
+        }
         return new ClusterJson.Status(
                 parts.version(),
                 cluster == null ? "" : cluster.toString(),
                 notReady.isEmpty(),
                 notReady,
-                (redundancy == Redundancy.WHOLE && standIns > 0 ? Redundancy.DEGRADED : redundancy).name(),
+                redundancy.name(),
                 (clock.millis() - startedMillis) / 1000,
                 map.nodes().size(),
                 count(map.nodes().values(), node -> node.state() != Node.State.UP),

@@ -36,11 +36,16 @@ final class RepairOperations {
         ClusterMap map = metadata.ask(new ClusterQuery.GetClusterMap()).map();
         return RepairJson.of(
                 map,
-                RepairOutlook.of(map, disks(map), standIns(metadata, map, metadata.silent(map.bucketGroups()))),
+                RepairOutlook.of(map, disks(parts, map), standIns(metadata, map, metadata.silent(map.bucketGroups()))),
                 parts.clock().millis());
     }
 
-    private List<DiskStatus> disks(ClusterMap map) {
+    /** Whether a dataserver says that it has single chunks that are damaged or missing. The cluster map does not show those. */
+    static boolean hasWaitingChunks(AdminParts parts, ClusterMap map) {
+        return disks(parts, map).stream().anyMatch(disk -> disk.repair().waitingChunks() > 0);
+    }
+
+    private static List<DiskStatus> disks(AdminParts parts, ClusterMap map) {
         List<CompletableFuture<List<DiskStatus>>> asked = map.nodes().values().stream()
                 .filter(node -> node.role() == Node.Role.DATASERVER && node.state() == Node.State.UP)
                 .map(node -> CompletableFuture.supplyAsync(

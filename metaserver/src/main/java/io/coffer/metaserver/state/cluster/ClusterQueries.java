@@ -17,6 +17,8 @@ import io.coffer.metaserver.store.GroupFormat;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Tables;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -73,7 +75,20 @@ public final class ClusterQueries {
             throw new RefusedException(Refusal.NO_SUCH_VOLUME);
         }
         Long marks = reader.get(ClusterRows.MEMBER_MARKS, ClusterRows.memberMarks(q.volume(), q.index()));
-        return new MarksReply(marks == null ? 0 : marks, volume);
+        return new MarksReply(marks == null ? 0 : marks, volume, setbacks(reader, volume));
+    }
+
+    private static List<Long> setbacks(Reader reader, Volume volume) {
+        GroupFormat format = reader.get(Tables.FORMAT, Tables.FORMAT_ROW);
+        if (format == null || format.version() < KnownVersions.DISK_FAULTS) {
+            return List.of();
+        }
+        List<Long> setbacks = new ArrayList<>();
+        for (int index = 0; index < volume.members().size(); index++) {
+            Long count = reader.get(ClusterRows.SLOT_SETBACKS, ClusterRows.slotSetbacks(volume.id(), index));
+            setbacks.add(count == null ? 0 : count);
+        }
+        return setbacks;
     }
 
     private static Reply document(Reader reader, ClusterQuery.GetDocument q) throws RefusedException {

@@ -60,6 +60,9 @@ public final class ClusterRows {
     /** How often writes have passed a member of a volume by. */
     public static final Table<Long> MEMBER_MARKS = new Table<>(Family.CLUSTER, ScalarRows.NUMBER);
 
+    /** How often a slot of a volume may have lost chunks. The row is absent until the first time. */
+    public static final Table<Long> SLOT_SETBACKS = new Table<>(Family.CLUSTER, ScalarRows.NUMBER);
+
     public static final Table<DiskReport> DISK_REPORTS = Table.ofMessages(
             Family.CLUSTER, RowMessages.DiskReportRow.parser(), DiskReport::toRow, DiskReport::fromRow);
     public static final Table<JoinToken> TOKENS = Table.ofMessages(
@@ -131,8 +134,16 @@ public final class ClusterRows {
     }
 
     public static byte[] memberMarks(VolumeId volume, int index) {
+        return slot('m', volume, index);
+    }
+
+    public static byte[] slotSetbacks(VolumeId volume, int index) {
+        return slot('b', volume, index);
+    }
+
+    private static byte[] slot(char letter, VolumeId volume, int index) {
         return ByteBuffer.allocate(1 + Long.BYTES + Integer.BYTES)
-                .put((byte) 'm')
+                .put((byte) letter)
                 .putLong(volume.value())
                 .putInt(index)
                 .array();

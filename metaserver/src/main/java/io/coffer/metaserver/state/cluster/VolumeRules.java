@@ -1,5 +1,6 @@
 package io.coffer.metaserver.state.cluster;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
@@ -10,6 +11,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.cluster.BehindReply;
 import io.coffer.common.metadata.cluster.MissedWrite;
+import io.coffer.common.metadata.cluster.SlotSetbacks;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand.CreateVolume;
 import io.coffer.common.metadata.cluster.VolumeCommand.MarkBehind;
@@ -100,6 +102,7 @@ public final class VolumeRules {
         }
         for (int index = 0; index < volume.members().size(); index++) {
             tx.delete(ClusterRows.MEMBER_MARKS, ClusterRows.memberMarks(volume.id(), index));
+            tx.delete(ClusterRows.SLOT_SETBACKS, ClusterRows.slotSetbacks(volume.id(), index));
         }
         MapRows.delete(tx, ClusterRows.VOLUMES, ClusterRows.volume(volume.id()));
         return Reply.DONE;
@@ -150,6 +153,9 @@ public final class VolumeRules {
                 if (sinceMillis == Member.BEHIND_FROM_THE_START && (isMember || isPrevious)) {
                     now = put(tx, now, index, member.withPreviousIncomplete());
                 }
+                if (isMember || isPrevious) {
+                    countSetback(tx, volume.id(), index);
+                }
                 if (isMember) {
                     now = markBehind(tx, now, index, sinceMillis);
                 }
@@ -170,6 +176,9 @@ public final class VolumeRules {
                     || missed.index() >= volume.members().size()) {
                 stale.add(missed.volume());
             } else {
+                if (missed.bornMillis() <= Member.BEHIND_FROM_THE_START) {
+                    countSetback(tx, volume.id(), missed.index());
+                }
                 markBehind(tx, volume, missed.index(), Math.max(Member.BEHIND_FROM_THE_START, missed.bornMillis()));
             }
         }
@@ -192,7 +201,14 @@ public final class VolumeRules {
         if (c.index() < 0 || c.index() >= volume.members().size()) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "no member " + c.index());
         }
-        if (volume.epoch() != c.epoch() || marks(tx, c.volume(), c.index()) != c.marks()) {
+        boolean isSourceSetBack = false;
+        for (SlotSetbacks source : c.sources()) {
+            if (source.index() < 0 || source.index() >= volume.members().size()) {
+                throw new RefusedException(Refusal.INVALID_ARGUMENT, "no member " + source.index());
+            }
+            isSourceSetBack |= setbacks(tx, c.volume(), source.index()) != source.count();
+        }
+        if (volume.epoch() != c.epoch() || marks(tx, c.volume(), c.index()) != c.marks() || isSourceSetBack) {
             throw new RefusedException(Refusal.STALE_EPOCH, Long.toString(volume.epoch()));
         }
         Member member = volume.members().get(c.index());
@@ -216,6 +232,17 @@ public final class VolumeRules {
     private static long marks(Transaction tx, VolumeId volume, int index) {
         Long marks = tx.get(ClusterRows.MEMBER_MARKS, ClusterRows.memberMarks(volume, index));
         return marks == null ? 0 : marks;
+    }
+
+    private static void countSetback(Transaction tx, VolumeId volume, int index) {
+        if (ClusterVersionRules.hasReached(tx, KnownVersions.DISK_FAULTS)) {
+            tx.put(ClusterRows.SLOT_SETBACKS, ClusterRows.slotSetbacks(volume, index), setbacks(tx, volume, index) + 1);
+        }
+    }
+
+    private static long setbacks(Transaction tx, VolumeId volume, int index) {
+        Long setbacks = tx.get(ClusterRows.SLOT_SETBACKS, ClusterRows.slotSetbacks(volume, index));
+        return setbacks == null ? 0 : setbacks;
     }
 
     private static @Nullable Volume find(Transaction tx, VolumeId id) {

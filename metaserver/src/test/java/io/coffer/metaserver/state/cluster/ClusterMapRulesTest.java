@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
@@ -26,6 +27,7 @@ import io.coffer.common.metadata.cluster.MissedWrite;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterDisk;
 import io.coffer.common.metadata.cluster.NodeCommand.RegisterNode;
+import io.coffer.common.metadata.cluster.SlotSetbacks;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand.MarkBehind;
 import io.coffer.common.metadata.cluster.VolumeCommand.MemberCaughtUp;
@@ -286,6 +288,23 @@ class ClusterMapRulesTest {
         group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 700))));
         assertThat(refusal(new MemberCaughtUp(FIRST, 1, 1, before, 0))).isEqualTo(Refusal.STALE_EPOCH);
         assertThat(behind(1)).isEqualTo(500);
+    }
+
+    @Test
+    void aSourceThatIsSetBackDuringAComparisonAsksForAnotherAndOneThatMissesAWriteDoesNot() throws RefusedException {
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 1, 500))));
+        group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 0, 600))));
+        group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 1, 2, Member.BEHIND_FROM_THE_START))));
+        caughtUp(2);
+        assertThat(refusal(new MemberCaughtUp(FIRST, 1, 1, marks(1), 0, List.of(new SlotSetbacks(2, 0)))))
+                .isEqualTo(Refusal.STALE_EPOCH);
+        assertThat(refusal(new MemberCaughtUp(FIRST, 1, 1, marks(1), 0, List.of(new SlotSetbacks(3, 0)))))
+                .isEqualTo(Refusal.INVALID_ARGUMENT);
+        assertThat(behind(1)).isEqualTo(500);
+        group.tell(
+                new MemberCaughtUp(FIRST, 1, 1, marks(1), 0, List.of(new SlotSetbacks(0, 0), new SlotSetbacks(2, 1))));
+        assertThat(behind(1)).isZero();
     }
 
     @Test
