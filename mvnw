@@ -47,6 +47,8 @@ for word in "$@"; do
   esac
 done
 if [ "$whole" = yes ] && [ -d .mvn ]; then
+  # The reports of an earlier run must not count for this one.
+  find . -maxdepth 3 -path '*/target/*-reports' -prune -exec rm -rf {} +
   set -- -Dcoffer.whole "$@"
 fi
 

@@ -521,14 +521,16 @@
     </pluginManagement>
 
     <plugins>
+      <!-- One check for all modules, before the first of them is built. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>${spotless-plugin.version}</version>
+        <inherited>false</inherited>
         <configuration>
           <java>
             <includes>
-              <include>src/*/java/**/*.java</include>
+              <include>*/src/*/java/**/*.java</include>
             </includes>
             <palantirJavaFormat>
               <version>${palantir-java-format.version}</version>
@@ -655,7 +657,7 @@
       </build>
     </profile>
     <profile>
-      <!-- A verify of all modules, which ./mvnw recognizes. It begins with the house rules and goes on after a failed test; .ci/report, its last step, fails then. -->
+      <!-- A verify of all modules, which ./mvnw recognizes. It goes on after a failed test; .ci/report, its last step, fails then. -->
       <id>whole-build</id>
       <activation>
         <property>
@@ -664,33 +666,7 @@
       </activation>
       <properties>
         <maven.test.failure.ignore>true</maven.test.failure.ignore>
-        <!-- .ci/rules checks the format. -->
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>house-rules</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <inherited>false</inherited>
-                <configuration>
-                  <executable>${project.basedir}/.ci/rules</executable>
-                  <arguments>
-                    <argument>-Dmaven.test.failure.ignore</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <!-- ./mvnw -q -Pbench -pl common -am -DskipTests verify -Dbench=Crc: runs the JMH benchmarks whose names match. -->

@@ -180,15 +180,6 @@
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <!-- .ci/rules has run them already. -->
-              <excludes>
-                <exclude>io/coffer/rules/*</exclude>
-              </excludes>
-            </configuration>
-          </plugin>
-          <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
