@@ -17,7 +17,7 @@
   <properties>
     <coffer.bench.skip>false</coffer.bench.skip>
     <coffer.test.compiler>1</coffer.test.compiler>
-    <coffer.test.forks>3</coffer.test.forks>
+    <coffer.test.forks>4</coffer.test.forks>
   </properties>
 
   <dependencies>

@@ -5,6 +5,8 @@ import static io.coffer.metaserver.Servers.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.PutReply;
@@ -24,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Three metaservers in three processes. Under load, the leader of a group is stopped in its tracks, goes on, is killed, starts again, and
  * ends in order, while clients read and write a few keys over the network: no write is lost or done twice, and none waits for long.
  */
+@Tag(Suite.CLUSTER)
+@Tag(Suite.CI)
 final class LeaderLossTest {
     private static final int CLIENTS = 6;
     private static final int KEYS = 3;

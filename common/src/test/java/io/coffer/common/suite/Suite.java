@@ -11,7 +11,7 @@ public final class Suite {
     /** Clusters of processes under faults. */
     public static final String CLUSTER = "cluster";
 
-    /** Features of the gateway whose tests start their own store. */
+    /** Features with a store of their own, and all rounds of their seeded tests. */
     public static final String FEATURES = "features";
 
     /** Stores and clusters of earlier releases, and restores from backups. */
@@ -29,7 +29,8 @@ public final class Suite {
     /** The test also runs in continuous integration, with a share of its seeds and rounds. */
     public static final String CI = "ci";
 
-    private static final int SHARE = 5;
+    /** The first two tiers take one of this many seeds and rounds. */
+    public static final int SHARE = 5;
 
     private Suite() {}
 

@@ -2,6 +2,8 @@ package io.coffer.dataserver.chunk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
@@ -24,6 +26,8 @@ import org.junit.jupiter.api.Test;
  * Power cuts at every point of a chunk store's life: what was acknowledged is there and right, what wasn't is absent or whole, and what was
  * deleted stays away, also when the index is lost on top.
  */
+@Tag(Suite.STORAGE)
+@Tag(Suite.QUICK)
 final class ChunkStoreCrashTest {
     private static final long SEED = Long.getLong("seed", 20_261_121);
     private static final DiskOptions TINY = new DiskOptions(256 << 10, 64 << 10, 0, 16 << 10, 16 << 10);
@@ -178,7 +182,7 @@ final class ChunkStoreCrashTest {
 
     @Test
     void chunksThatShareASyncSurviveACutAtEveryOperation() {
-        CrashPoints.atEveryOperation(SEED, 2, Concurrent::new);
+        CrashPoints.atAShareOfOperations(SEED, 2, Concurrent::new);
     }
 
     /** Everything that gives space back: erasing, compaction, recycled segments, marks segments that end. */
@@ -201,7 +205,7 @@ final class ChunkStoreCrashTest {
 
     @Test
     void reclaimedSpaceLosesNothingInACutAtEveryOperation() {
-        long points = CrashPoints.atEveryOperation(SEED, 1, Reclaimed::new);
+        long points = CrashPoints.atAShareOfOperations(SEED, 1, Reclaimed::new);
         assertThat(points).isGreaterThan(200);
     }
 
@@ -240,7 +244,7 @@ final class ChunkStoreCrashTest {
 
     @Test
     void restartsLoseNothingInACutAtEveryOperation() {
-        CrashPoints.atEveryOperation(SEED, 1, Restarted::new);
+        CrashPoints.atAShareOfOperations(SEED, 1, Restarted::new);
     }
 
     /** A repair takes the place of a chunk that is there. */

@@ -3,6 +3,8 @@ package io.coffer.dataserver.chunk;
 import static io.coffer.dataserver.chunk.ChunkStoreContract.refuses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkWriter;
@@ -305,13 +307,15 @@ final class ChunkStoreFaultTest {
     }
 
     @Test
+    @Tag(Suite.STORAGE)
+    @Tag(Suite.QUICK)
     void bytesThatRotOnTheDiskAreFoundReportedAndReplaced() throws Exception {
         SplittableRandom random = new SplittableRandom(8);
         int[] lengths = {10_000, 65_536, 200_000, 400_000};
         for (int i = 0; i < 40; i++) {
             store.put(store.address(i), OpenStore.bytes(i, lengths[i % 4]));
         }
-        for (int flip = 0; flip < 150; flip++) {
+        for (int flip = 0; flip < Suite.share(150); flip++) {
             reopen();
             flipBit(random);
             int damaged = 0;

@@ -2,6 +2,8 @@ package io.coffer.dataserver.chunk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
@@ -22,13 +24,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random lives of a store beside a map that says what it must hold. {@code -Dseed=} replays one. */
+@Tag(Suite.STORAGE)
+@Tag(Suite.QUICK)
 final class ChunkStoreSeededTest {
     private static final int STEPS = 500;
     private static final int MOST_UNFINISHED = 4;
 
     static LongStream seeds() {
         Long chosen = Long.getLong("seed");
-        return chosen != null ? LongStream.of(chosen) : LongStream.range(0, 12);
+        return chosen != null ? LongStream.of(chosen) : LongStream.range(0, Suite.share(12));
     }
 
     /** What a restart does to the disk first. */

@@ -3,6 +3,8 @@ package io.coffer.gateway.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.suite.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,8 +14,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Damaged requests in random pieces: the server never answers 5xx for its own sake, never hangs, and loses no buffer. */
+@Tag(Suite.FEATURES)
+@Tag(Suite.QUICK)
 class HttpFuzzSeededTest {
-    private static final int ROUNDS = 1500;
+    private static final int ROUNDS = Suite.share(1500);
 
     private static final String[] PARTS = {
         "GET / HTTP/1.1\r\n",

@@ -2,6 +2,8 @@ package io.coffer.gateway.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.suite.Seeds;
 import io.coffer.gateway.auth.AuthFixture;
 import io.coffer.gateway.http.Header;
@@ -17,8 +19,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Random request lines and headers, signed and not: each is answered, none with a fault of ours, and no secret is told. */
+@Tag(Suite.FEATURES)
+@Tag(Suite.QUICK)
 final class S3ServiceSeededTest {
-    private static final int ROUNDS = 40_000;
+    private static final int ROUNDS = Suite.share(40_000);
     private static final List<String> PIECES = List.of(
             "/",
             "//",

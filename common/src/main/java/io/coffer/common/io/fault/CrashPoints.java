@@ -1,5 +1,6 @@
 package io.coffer.common.io.fault;
 
+import io.coffer.common.suite.Suite;
 import java.util.SplittableRandom;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -28,12 +29,17 @@ public final class CrashPoints {
      * @return the number of points
      */
     public static long atEverySync(long seed, int repetitions, Supplier<? extends Trial> trials) {
-        return atEvery(Point.SYNC, seed, repetitions, trials);
+        return atEvery(Point.SYNC, 1, seed, repetitions, trials);
     }
 
     /** At every write, change of a name, and sync: many more points. */
     public static long atEveryOperation(long seed, int repetitions, Supplier<? extends Trial> trials) {
-        return atEvery(Point.OPERATION, seed, repetitions, trials);
+        return atEvery(Point.OPERATION, 1, seed, repetitions, trials);
+    }
+
+    /** For long scenarios: at every operation in the slow tier, and at every fifth one otherwise. */
+    public static long atAShareOfOperations(long seed, int repetitions, Supplier<? extends Trial> trials) {
+        return atEvery(Point.OPERATION, Suite.isThorough() ? 1 : Suite.SHARE, seed, repetitions, trials);
     }
 
     private enum Point {
@@ -41,9 +47,9 @@ public final class CrashPoints {
         OPERATION
     }
 
-    private static long atEvery(Point kind, long seed, int repetitions, Supplier<? extends Trial> trials) {
+    private static long atEvery(Point kind, int step, long seed, int repetitions, Supplier<? extends Trial> trials) {
         SplittableRandom seeds = new SplittableRandom(seed);
-        for (long number = 1; number <= MAX_POINTS; number++) {
+        for (long number = 1; number <= MAX_POINTS; number += step) {
             boolean through = true;
             for (int repetition = 0; repetition < repetitions; repetition++) {
                 CrashableFileSystem files = new CrashableFileSystem();

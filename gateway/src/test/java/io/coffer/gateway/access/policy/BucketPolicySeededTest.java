@@ -2,6 +2,8 @@ package io.coffer.gateway.access.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.suite.Seeds;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
@@ -11,8 +13,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Random damage to a policy: it is refused as malformed or can be asked, and asking never fails. */
+@Tag(Suite.FEATURES)
+@Tag(Suite.QUICK)
 final class BucketPolicySeededTest {
-    private static final int ROUNDS = 100_000;
+    private static final int ROUNDS = Suite.share(100_000);
 
     private static final String WHOLE = """
         {"Version":"2012-10-17","Id":"x","Statement":[{"Sid":"a","Effect":"Deny","NotPrincipal":{"AWS":["000000000001",

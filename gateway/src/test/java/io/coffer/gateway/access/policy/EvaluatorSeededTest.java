@@ -4,6 +4,8 @@ import static io.coffer.gateway.access.policy.RandomPolicies.A;
 import static io.coffer.gateway.access.policy.RandomPolicies.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.suite.Seeds;
 import io.coffer.gateway.error.RequestException;
@@ -21,8 +23,10 @@ import org.junit.jupiter.api.Test;
  * Compares the evaluator with the {@link Reference} over a million requests. Each gets a combination of policies of its own, drawn from pools that
  * are renewed twenty times. Replay with {@code -Dseed=}.
  */
+@Tag(Suite.FEATURES)
+@Tag(Suite.QUICK)
 final class EvaluatorSeededTest {
-    private static final int ROUNDS = 20;
+    private static final int ROUNDS = Suite.share(20);
     private static final int REQUESTS_PER_ROUND = 50_000;
     private static final int POOL = 200;
     private static final String ROLE = "arn:aws:iam::" + A + ":role/target";

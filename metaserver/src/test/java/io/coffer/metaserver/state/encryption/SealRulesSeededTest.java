@@ -5,6 +5,8 @@ import static io.coffer.metaserver.machine.TestGroup.OWNER;
 import static io.coffer.metaserver.machine.TestGroup.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.metadata.BucketGroupCommand;
@@ -49,11 +51,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  * and delete: where a whole pass has found none and nothing was moved meanwhile there is none, and none comes any more.
  */
 @NullMarked
+@Tag(Suite.FEATURES)
+@Tag(Suite.QUICK)
 class SealRulesSeededTest {
     private static final UUID KEY = new UUID(11, 12);
     private static final String[] KEYS = {"a", "b", "c", "d", "e", "f"};
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
-    private static final int ROUNDS = 100;
+    private static final int ROUNDS = Suite.share(100);
 
     /** Few, so that all of them can be where nobody looks just then. */
     private static final int MOST_BEFORE = 5;
