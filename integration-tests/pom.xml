@@ -17,6 +17,8 @@
   <properties>
     <!-- -Dcoffer.it.parallel=false runs one class after the other. -->
     <coffer.it.parallel>true</coffer.it.parallel>
+    <!-- The house rules share one import of all classes. -->
+    <coffer.test.forks>1</coffer.test.forks>
     <!-- Two classes at a time share it. -->
     <coffer.test.heap>1g</coffer.test.heap>
   </properties>

@@ -39,12 +39,14 @@ final class TidyTest {
     /** A row of the table of configurations. */
     private static final Pattern ROW = Pattern.compile("\\.(?:get|put|delete)\\(\\s*\"([A-Z]\\w+)\"");
 
+    private static final Pattern CONSTANT = Pattern.compile("\\b[A-Z][A-Z0-9_]*\\b");
     private static final Pattern ENUM_CONSTANT = Pattern.compile("(?m)^ {4}([A-Z][A-Z0-9_]*)\\(");
 
     /** A class in a page of the documentation, alone or with one of its members. */
     private static final Pattern CLASS_AND_MEMBER = Pattern.compile("`([A-Z]\\w*[a-z]\\w*)(?:\\.(\\w+))?`");
 
-    private static final Pattern OWN_PROCESSES = Pattern.compile("(?m)^@(OwnStore|OwnCluster|Isolated)\\b");
+    private static final Pattern OWN_PROCESSES =
+            Pattern.compile("(?m)^@(OwnStore|OwnCluster|Isolated)\\b|StoreProcess\\.(start|launch)");
     private static final Pattern GROUP = Pattern.compile("(?m)^@[\\w.]*Tag\\(Suite\\.(?!QUICK|CI)");
 
     private static final String OPERATIONS = "gateway/src/main/java/io/coffer/gateway/s3/operation/";
@@ -232,10 +234,9 @@ final class TidyTest {
                 .map(constant -> constant.group(1))
                 .toList();
         assertThat(constants).hasSizeGreaterThan(20);
-        assertThat(constants.stream()
-                        .filter(constant -> !Pattern.compile("\\b" + constant + "\\b")
-                                .matcher(code)
-                                .find()))
+        Set<String> words =
+                CONSTANT.matcher(code).results().map(MatchResult::group).collect(Collectors.toSet());
+        assertThat(constants.stream().filter(constant -> !words.contains(constant)))
                 .as("S3 errors that nothing answers")
                 .isEmpty();
     }

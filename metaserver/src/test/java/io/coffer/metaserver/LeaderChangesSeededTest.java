@@ -7,16 +7,20 @@ import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients read and write a few keys while metaservers of a group of three stop and come back; the history is linearizable. */
+@Tag(Suite.CLUSTER)
+@Tag(Suite.QUICK)
 final class LeaderChangesSeededTest {
     private static final int CLIENTS = 6;
     private static final int KEYS = 3;

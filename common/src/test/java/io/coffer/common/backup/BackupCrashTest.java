@@ -12,6 +12,7 @@ import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultRule;
 import io.coffer.common.io.fault.FaultyFileSystem;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.ManualTime;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,9 +23,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Backups are made and deleted on a disk that fails at every step in turn: what was told to be there is, what lists is whole, and the next one works. */
+@Tag(Suite.UPGRADE)
+@Tag(Suite.QUICK)
 final class BackupCrashTest {
     private static final long SEED = Seeds.one();
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.ManualTime;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -15,12 +16,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Somebody who writes or deletes is taken for dead at any point, another one does so in his place, perhaps not to the end, and then the first goes on. Whatever
  * lists afterwards is whole.
  */
+@Tag(Suite.UPGRADE)
+@Tag(Suite.QUICK)
 final class BackupRivalsSeededTest {
     private static final long SEED = Seeds.one();
 

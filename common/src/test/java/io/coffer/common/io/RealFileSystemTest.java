@@ -45,6 +45,10 @@ class RealFileSystemTest extends FileSystemContract {
         assertThatThrownBy(() -> files.open("none", OpenMode.READ))
                 .hasMessageEndingWith("none: no such file or directory");
         assertThatThrownBy(() -> files.list("none")).hasMessageEndingWith("none: no such file or directory");
+    }
+
+    @Test
+    void aRefusedPermissionIsNamed() throws Exception {
         Path closed = Files.createDirectory(
                 directory.resolve("closed"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("r-xr-xr-x")));

@@ -1,6 +1,7 @@
 package io.coffer.common.suite;
 
 import java.time.Duration;
+import java.util.Random;
 import java.util.stream.LongStream;
 
 /**
@@ -28,6 +29,14 @@ public final class Seeds {
             return REPLAYED;
         }
         return Suite.isThorough() || SEARCH_SECONDS != null ? System.nanoTime() : 1;
+    }
+
+    /** The seeds of a parameterized test: a share of those below {@code count}, and in a search as many new ones. */
+    public static LongStream some(int count) {
+        if (isReplay()) {
+            return LongStream.of(REPLAYED);
+        }
+        return SEARCH_SECONDS == null ? LongStream.range(0, Suite.share(count)) : new Random().longs(count);
     }
 
     /**

@@ -2,8 +2,6 @@ package io.coffer.dataserver.chunk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
-import io.coffer.common.suite.Suite;
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
@@ -12,6 +10,8 @@ import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.fault.CrashPoints;
 import io.coffer.common.io.fault.CrashableFileSystem;
+import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.dataserver.disk.DiskOptions;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Suite.STORAGE)
 @Tag(Suite.QUICK)
 final class ChunkStoreCrashTest {
-    private static final long SEED = Long.getLong("seed", 20_261_121);
+    private static final long SEED = Seeds.one();
     private static final DiskOptions TINY = new DiskOptions(256 << 10, 64 << 10, 0, 16 << 10, 16 << 10);
     private static final int STAGED = 10_000;
     private static final int DIRECT = 70_000;

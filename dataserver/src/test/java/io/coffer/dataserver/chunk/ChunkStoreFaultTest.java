@@ -3,8 +3,6 @@ package io.coffer.dataserver.chunk;
 import static io.coffer.dataserver.chunk.ChunkStoreContract.refuses;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
-import io.coffer.common.suite.Suite;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkWriter;
@@ -16,6 +14,7 @@ import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultRule;
 import io.coffer.common.io.fault.FaultyFileSystem;
+import io.coffer.common.suite.Suite;
 import io.coffer.dataserver.disk.DiskOptions;
 import io.coffer.dataserver.format.Limits;
 import io.coffer.dataserver.format.SegmentHeader;
@@ -27,6 +26,7 @@ import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Disks that fail, fill up, rot or are mounted read-only: a clear error or the right bytes, never anything else. */

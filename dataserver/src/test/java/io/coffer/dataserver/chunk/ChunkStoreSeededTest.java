@@ -2,8 +2,6 @@ package io.coffer.dataserver.chunk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
-import io.coffer.common.suite.Suite;
 import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
@@ -11,6 +9,8 @@ import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.io.fault.CrashableFileSystem;
+import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,8 +32,7 @@ final class ChunkStoreSeededTest {
     private static final int MOST_UNFINISHED = 4;
 
     static LongStream seeds() {
-        Long chosen = Long.getLong("seed");
-        return chosen != null ? LongStream.of(chosen) : LongStream.range(0, Suite.share(12));
+        return Seeds.some(12);
     }
 
     /** What a restart does to the disk first. */
@@ -57,7 +57,9 @@ final class ChunkStoreSeededTest {
     @Test
     void soDoesOneOnARealDisk(@TempDir Path directory) throws Exception {
         FileSystem files = RealFileSystem.at(directory);
-        run(Long.getLong("seed", 77), files, true, random -> {
+        long seed = Seeds.one();
+        System.out.println("ChunkStoreSeededTest -Dseed=" + seed);
+        run(seed, files, true, random -> {
             if (random.nextInt(3) == 0) {
                 files.deleteRecursively("index");
             }

@@ -11,6 +11,7 @@ import io.coffer.common.chunk.wire.OutboundFrame;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.dataserver.chunk.OpenStore;
 import io.coffer.proto.rpc.ChunkMessages;
 import io.netty.buffer.ByteBuf;
@@ -24,9 +25,12 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Callers that speak the protocol badly, or say nonsense in it. */
+@Tag(Suite.CLUSTER)
+@Tag(Suite.QUICK)
 final class ServerConnectionSeededTest {
     private static final long SEED = Seeds.one();
     private static final int ROUNDS = 400;

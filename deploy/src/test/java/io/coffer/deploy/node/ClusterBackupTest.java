@@ -3,6 +3,7 @@ package io.coffer.deploy.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.admin.AdminCommand;
 import java.io.File;
@@ -22,11 +23,14 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Backups and restores of clusters that change in between. All nodes run in this JVM. */
+@Tag(Suite.UPGRADE)
+@Tag(Suite.CI)
 final class ClusterBackupTest {
     private static final int OBJECTS = 12;
     private static final ConditionFactory SOON = Awaitility.await()

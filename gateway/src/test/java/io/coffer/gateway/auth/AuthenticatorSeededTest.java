@@ -6,6 +6,7 @@ import static io.coffer.gateway.auth.AuthFixture.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.header.UriEncoding;
 import io.coffer.gateway.http.Header;
@@ -18,12 +19,15 @@ import io.coffer.gateway.request.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random damage to signed requests: whatever it is, the answer is a refusal of the client's (4xx), never a crash; and a request that
  * is accepted as signed is one whose meaning didn't change.
  */
+@Tag(Suite.FEATURES)
+@Tag(Suite.QUICK)
 final class AuthenticatorSeededTest {
     private static final int ROUNDS = 60_000;
     private static final String ALPHABET =

@@ -3,6 +3,7 @@ package io.coffer.gateway.form;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.payload.ObjectBody;
@@ -13,9 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random forms, cuts and damage: a form comes out as it went in, and what isn't one is refused with an error of the client's, never else. */
+@Tag(Suite.FEATURES)
+@Tag(Suite.QUICK)
 class FormUploadSeededTest {
     private static final int ROUNDS = 3000;
     private static final String[] BITS = {

@@ -17,6 +17,8 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.standin.ListStandIns;
+import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.object.MemoryChunkStore.Fault;
 import io.coffer.gateway.payload.BodySealer;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -36,6 +39,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Random operations on objects whose bytes are compressed or not, encrypted or not, coded or copied, under the rules of the real metadata. After
  * each one, ranges of an object must be those of a plain array. {@code -Dseed=N} runs another seed.
  */
+@Tag(Suite.STORAGE)
+@Tag(Suite.QUICK)
 class CompressionSeededTest extends CompressionFixture {
     private static final int STEPS = 40;
 
@@ -47,11 +52,10 @@ class CompressionSeededTest extends CompressionFixture {
     private int coded;
 
     static LongStream seeds() {
-        Long asked = Long.getLong("seed");
-        return asked == null ? LongStream.range(0, 2) : LongStream.of(asked);
+        return Seeds.some(5);
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void objectsAreWhatWasWritten(long seed) throws Exception {
         random.setSeed(seed);

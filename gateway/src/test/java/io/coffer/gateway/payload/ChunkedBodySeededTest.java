@@ -3,15 +3,19 @@ package io.coffer.gateway.payload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Headers;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random bodies, cuts and damage: what isn't damaged decodes exactly; what is, is refused or decodes exactly, never else. */
+@Tag(Suite.FEATURES)
+@Tag(Suite.QUICK)
 class ChunkedBodySeededTest {
     private static final String SEED_SIGNATURE = "ab".repeat(32);
     private static final int ROUNDS = 3000;

@@ -2,9 +2,8 @@ package io.coffer.gateway.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
-import io.coffer.common.suite.Suite;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.auth.AuthFixture;
 import io.coffer.gateway.http.Header;
 import io.coffer.gateway.http.Headers;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random request lines and headers, signed and not: each is answered, none with a fault of ours, and no secret is told. */

@@ -26,6 +26,8 @@ import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.common.time.ManualTime;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.chunk.ChunkDisk;
@@ -54,6 +56,7 @@ import java.util.Random;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -63,8 +66,10 @@ import org.junit.jupiter.api.Test;
  * <p>The gateway's writer and reader, the storage engine and the metadata's rules are the real ones. A command is durable the moment it
  * arrives, which is the worst that the log can do to a chunk that is not durable yet.
  */
+@Tag(Suite.STORAGE)
+@Tag(Suite.QUICK)
 final class SmallPutCrashTest {
-    private static final long SEED = Long.getLong("seed", 1);
+    private static final long SEED = Seeds.one();
     private static final ClusterId CLUSTER = new ClusterId(new UUID(1, 1));
     private static final NodeId NODE = new NodeId(new UUID(2, 2));
     private static final AccountId OWNER = new AccountId("000000000001");

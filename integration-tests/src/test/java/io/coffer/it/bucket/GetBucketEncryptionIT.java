@@ -3,6 +3,7 @@ package io.coffer.it.bucket;
 import static io.coffer.it.store.S3Assertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +20,8 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
 
 @ExtendWith(StoreExtension.class)
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class GetBucketEncryptionIT {
     private static final String PLAIN_TEXT = "this must not be found on any disk";
 

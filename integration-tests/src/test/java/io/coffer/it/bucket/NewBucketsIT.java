@@ -3,6 +3,7 @@ package io.coffer.it.bucket;
 import static io.coffer.it.store.S3Assertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
@@ -10,12 +11,15 @@ import io.coffer.it.store.StoreExtension;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What buckets are like whose creators don't say it: by the configuration, and by what is set for an account. */
 @ExtendWith(StoreExtension.class)
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class NewBucketsIT {
     private static final String ACL = "x-amz-acl";
 

@@ -3,6 +3,7 @@ package io.coffer.it.bucket;
 import static io.coffer.it.store.S3Assertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.StoreProcess;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
@@ -10,6 +11,7 @@ import io.coffer.it.store.StoreExtension;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +19,8 @@ import software.amazon.awssdk.core.sync.RequestBody;
 
 /** The two files of Veeam's Smart Object Storage API, where they are switched on. */
 @ExtendWith(StoreExtension.class)
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class SystemFilesIT {
     private static final String FOLDER = "/.system-d26a9498-cb7c-4a87-a44a-8ae204f5ba6c/";
     private static final String SYSTEM = FOLDER + "system.xml";

@@ -3,6 +3,7 @@ package io.coffer.it.container;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Container;
+import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.ContainerNetworkSettings;
 import com.github.dockerjava.api.model.Frame;
 import io.coffer.it.CofferCommand;
@@ -105,6 +106,31 @@ final class ComposedCluster implements AutoCloseable {
         docker.restartContainerCmd(container(service).getId())
                 .withTimeout(COMMAND_SECONDS)
                 .exec();
+    }
+
+    /** Pulls its network cable. Connections aren't closed: nothing comes any more. */
+    void disconnect(String service) {
+        docker.disconnectFromNetworkCmd()
+                .withNetworkId(network())
+                .withContainerId(container(service).getId())
+                .exec();
+    }
+
+    /** Plugs it in again. */
+    void connect(String service) {
+        docker.connectToNetworkCmd()
+                .withNetworkId(network())
+                .withContainerId(container(service).getId())
+                .withContainerNetwork(new ContainerNetwork().withAliases(service))
+                .exec();
+    }
+
+    private String network() {
+        return docker.listNetworksCmd().exec().stream()
+                .filter(network -> network.getName().startsWith(name))
+                .findFirst()
+                .orElseThrow()
+                .getId();
     }
 
     /** What the process says of itself. */

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The Compose file brings up a cluster by itself, behind a load balancer; under load a gateway is killed,
- * and one container of each kind is restarted. No request fails after the client's ordinary retries, nothing acknowledged is lost,
+ * a metaserver is cut off, and one container of each kind is restarted. No request fails after the client's ordinary retries, nothing acknowledged is lost,
  * {@code coffer admin status} says when redundancy is back, and a gateway's restart costs no client even a retry.
  */
 @Isolated("it counts retries")
@@ -40,7 +40,7 @@ class ContainerClusterIT {
     private static final Duration MEANWHILE_TIMEOUT = Duration.ofMinutes(1);
 
     @Test
-    void aGatewayMayBeKilledAndAnyContainerRestarted() throws Exception {
+    void containersMayBeKilledCutOffOrRestarted() throws Exception {
         ComposedCluster.assumePossible();
         long seed = Seeds.one();
         System.out.println("ContainerClusterIT: seed " + seed);
@@ -64,6 +64,13 @@ class ContainerClusterIT {
                     cluster.start("gateway-1");
                     awaitRedundancy(cluster);
                     watch.say("killed and back: gateway-1");
+                    // It may come back with another address behind its name.
+                    String metaserver = "metaserver-" + (1 + random.nextInt(3));
+                    cluster.disconnect(metaserver);
+                    meanwhile(cluster, load);
+                    cluster.connect(metaserver);
+                    awaitRedundancy(cluster);
+                    watch.say("cut off and back: " + metaserver);
                     for (String restarted : List.of(
                             "gateway-1",
                             "dataserver-" + (1 + random.nextInt(4)),

@@ -3,6 +3,7 @@ package io.coffer.it.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.it.store.RawRequest;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
@@ -15,6 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -23,6 +25,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * stays as it is. Replay a run with {@code -Dseed=}.
  */
 @ExtendWith(StoreExtension.class)
+@Tag(Suite.FEATURES)
+@Tag(Suite.QUICK)
 class RandomRequestsIT {
     private static final int REQUESTS = 3000;
 

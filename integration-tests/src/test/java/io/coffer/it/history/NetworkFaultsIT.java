@@ -6,6 +6,7 @@ import io.coffer.it.JoinedCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Cuts the hosts of a cluster off, both ways and one way, makes their links lossy and slow, under load. */
 @Isolated("it measures how long clients wait")
 @Tag(Suite.CLUSTER)
+@Tag(Suite.CI)
 class NetworkFaultsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -83,7 +85,7 @@ class NetworkFaultsIT {
             ClusterHistory history = ClusterHistory.startHalfCoded("NetworkFaultsIT", cluster.gateways());
             try {
                 history.awaitProgress();
-                for (Trouble trouble : Trouble.values()) {
+                for (Trouble trouble : Arrays.copyOf(Trouble.values(), Suite.share(Trouble.values().length))) {
                     for (String role : List.of("dataserver", "metaserver")) {
                         String victim = history.pick(cluster.names(role));
                         history.say(trouble + " " + victim);

@@ -2,6 +2,7 @@ package io.coffer.it.multipart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.Suite;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;
@@ -14,12 +15,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 
 /** The most parts an object can have, and nearly the most bytes: by sharing, so that the disk holds them once. */
 @ExtendWith(StoreExtension.class)
+@Tag(Suite.FEATURES)
+@Tag(Suite.CI)
 class HugeObjectIT {
     private static final int PARTS = 10_000;
     private static final int PART = 512 << 20;

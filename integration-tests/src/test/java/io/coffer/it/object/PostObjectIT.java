@@ -4,6 +4,7 @@ import static io.coffer.it.store.S3Assertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.SignedForm;
 import io.coffer.it.store.Store;
@@ -29,6 +30,8 @@ import software.amazon.awssdk.services.s3.model.StorageClass;
 import software.amazon.awssdk.services.s3.model.Tag;
 
 @ExtendWith(StoreExtension.class)
+@org.junit.jupiter.api.Tag(Suite.FEATURES)
+@org.junit.jupiter.api.Tag(Suite.QUICK)
 class PostObjectIT {
     private static final String TAGGING =
             "<Tagging><TagSet><Tag><Key>a</Key><Value>1</Value></Tag><Tag><Key>b c</Key><Value/></Tag></TagSet></Tagging>";

@@ -8,13 +8,17 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random codes on random, uneven topologies. */
+@Tag(Suite.STORAGE)
+@Tag(Suite.QUICK)
 final class PlacementSeededTest {
     private static final List<FailureDomain> LEVELS = List.of(FailureDomain.values());
 

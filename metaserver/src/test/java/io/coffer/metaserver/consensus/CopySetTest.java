@@ -20,6 +20,7 @@ import io.coffer.common.io.fault.Attempt;
 import io.coffer.common.io.fault.Fault;
 import io.coffer.common.io.fault.FaultyFileSystem;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.command.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,12 +42,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Metadata in several directories survive the loss of any one of them, whatever the others are started with. */
+@Tag(Suite.CLUSTER)
+@Tag(Suite.QUICK)
 final class CopySetTest {
     @TempDir
     private Path temp;

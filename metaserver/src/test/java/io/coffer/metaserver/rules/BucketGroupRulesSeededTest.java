@@ -35,6 +35,7 @@ import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.PartReply;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.rules.ModelBucket.Piece;
@@ -53,6 +54,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +64,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * restarts. At the end a second machine gets the same log in other batches and must have the same rows, byte by byte.
  */
 @NullMarked
+@Tag(Suite.UPGRADE)
+@Tag(Suite.QUICK)
 class BucketGroupRulesSeededTest {
     private static final int STEPS = 1500;
     private static final int CHECK_EVERY = 60;

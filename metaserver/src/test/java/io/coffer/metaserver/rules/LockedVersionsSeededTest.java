@@ -51,6 +51,7 @@ import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.wire.RandomRecords;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.state.Limits;
 import java.nio.ByteBuffer;
@@ -66,6 +67,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,6 +77,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * versions: they, their bytes and their locks stay. A command that nobody has aimed yet fails the test.
  */
 @NullMarked
+@Tag(Suite.UPGRADE)
+@Tag(Suite.QUICK)
 class LockedVersionsSeededTest {
     private static final List<Class<?>> COMMANDS = RandomRecords.leaves(BucketGroupCommand.class);
     private static final int STEPS = 1000;

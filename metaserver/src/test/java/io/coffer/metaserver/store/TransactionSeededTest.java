@@ -3,6 +3,7 @@ package io.coffer.metaserver.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,11 +15,14 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random changes, rollbacks, scans and commits against a sorted map. */
 @NullMarked
+@Tag(Suite.UPGRADE)
+@Tag(Suite.QUICK)
 class TransactionSeededTest {
     private static final int STEPS = 20_000;
     private static final Table<String> TABLE = BucketRows.BUCKET_INDEX;

@@ -3,6 +3,7 @@ package io.coffer.common.chunk.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -11,9 +12,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Frames cut anywhere come out whole; frames damaged anywhere close the connection or come out whole, and leave nothing behind. */
+@Tag(Suite.CLUSTER)
+@Tag(Suite.QUICK)
 final class FrameDecoderSeededTest {
     private static final long SEED = Seeds.one();
     private static final int ROUNDS = 500;

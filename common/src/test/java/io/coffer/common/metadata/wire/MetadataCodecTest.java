@@ -19,6 +19,7 @@ import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.proto.metadata.CommandMessages;
 import io.coffer.proto.metadata.QueryMessages;
 import io.coffer.proto.metadata.ReplyMessages;
@@ -26,11 +27,14 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag(Suite.UPGRADE)
+@Tag(Suite.QUICK)
 class MetadataCodecTest {
     private static final int ROUNDS = 200;
 

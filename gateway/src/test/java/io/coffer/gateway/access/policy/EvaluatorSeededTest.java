@@ -4,10 +4,9 @@ import static io.coffer.gateway.access.policy.RandomPolicies.A;
 import static io.coffer.gateway.access.policy.RandomPolicies.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
-import io.coffer.common.suite.Suite;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.gateway.error.RequestException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**

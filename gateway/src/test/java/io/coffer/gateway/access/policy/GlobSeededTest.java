@@ -3,15 +3,19 @@ package io.coffer.gateway.access.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Matching without going back further than one star agrees with trying everything, and a hostile pattern costs no time. */
+@Tag(Suite.FEATURES)
+@Tag(Suite.QUICK)
 final class GlobSeededTest {
     private static final int ROUNDS = 200_000;
 

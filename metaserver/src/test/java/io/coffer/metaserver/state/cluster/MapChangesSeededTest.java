@@ -21,6 +21,7 @@ import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.wire.MapUpdates;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.query.MapListener;
@@ -32,10 +33,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random changes of the cluster map, some refused, in random batches: who follows the changes has the map that is stored. */
+@Tag(Suite.CLUSTER)
+@Tag(Suite.QUICK)
 final class MapChangesSeededTest implements MapListener {
     private static final int BATCHES = 1500;
     private static final int NODES = 5;

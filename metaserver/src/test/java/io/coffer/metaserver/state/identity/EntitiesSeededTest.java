@@ -20,6 +20,7 @@ import io.coffer.common.metadata.identity.ManagedPolicy;
 import io.coffer.common.metadata.identity.Permissions;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.machine.TestGroup;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,10 +32,13 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random commands against a map of entities: the rules refuse what the model refuses, lists and counts agree, and nothing stays behind. */
+@Tag(Suite.UPGRADE)
+@Tag(Suite.QUICK)
 final class EntitiesSeededTest {
     private static final List<AccountId> ACCOUNTS =
             List.of(new AccountId("000000000001"), new AccountId("000000000002"));

@@ -27,6 +27,7 @@ import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.common.metadata.upload.UploadsPage;
 import io.coffer.common.suite.Seeds;
+import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.state.listing.ListingModel.Ask;
 import io.coffer.metaserver.state.listing.ListingModel.Line;
@@ -38,11 +39,14 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random keys of few letters, so that prefixes, delimiters and neighbours meet, against the rules of S3 in plain collections. */
 @NullMarked
+@Tag(Suite.UPGRADE)
+@Tag(Suite.QUICK)
 class ListingSeededTest {
     private static final int ROUNDS = 8;
     private static final int CHANGES = 60;
