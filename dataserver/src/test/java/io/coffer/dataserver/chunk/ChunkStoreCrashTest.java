@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Suite.QUICK)
 final class ChunkStoreCrashTest {
     private static final long SEED = Seeds.one();
+    private static final int STEP = Suite.isThorough() ? 1 : Suite.SHARE;
     private static final DiskOptions TINY = new DiskOptions(256 << 10, 64 << 10, 0, 16 << 10, 16 << 10);
     private static final int STAGED = 10_000;
     private static final int DIRECT = 70_000;
@@ -183,7 +184,7 @@ final class ChunkStoreCrashTest {
 
     @Test
     void chunksThatShareASyncSurviveACutAtEveryOperation() {
-        CrashPoints.atAShareOfOperations(SEED, 2, Concurrent::new);
+        CrashPoints.atOperations(STEP, SEED, 2, Concurrent::new);
     }
 
     /** Everything that gives space back: erasing, compaction, recycled segments, marks segments that end. */
@@ -206,7 +207,7 @@ final class ChunkStoreCrashTest {
 
     @Test
     void reclaimedSpaceLosesNothingInACutAtEveryOperation() {
-        long points = CrashPoints.atAShareOfOperations(SEED, 1, Reclaimed::new);
+        long points = CrashPoints.atOperations(STEP, SEED, 1, Reclaimed::new);
         assertThat(points).isGreaterThan(200);
     }
 
@@ -245,7 +246,7 @@ final class ChunkStoreCrashTest {
 
     @Test
     void restartsLoseNothingInACutAtEveryOperation() {
-        CrashPoints.atAShareOfOperations(SEED, 1, Restarted::new);
+        CrashPoints.atOperations(STEP, SEED, 1, Restarted::new);
     }
 
     /** A repair takes the place of a chunk that is there. */

@@ -1,6 +1,5 @@
 package io.coffer.common.io.fault;
 
-import io.coffer.common.suite.Suite;
 import java.util.SplittableRandom;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -37,9 +36,9 @@ public final class CrashPoints {
         return atEvery(Point.OPERATION, 1, seed, repetitions, trials);
     }
 
-    /** For long scenarios: at every operation in the slow tier, and at every fifth one otherwise. */
-    public static long atAShareOfOperations(long seed, int repetitions, Supplier<? extends Trial> trials) {
-        return atEvery(Point.OPERATION, Suite.isThorough() ? 1 : Suite.SHARE, seed, repetitions, trials);
+    /** The same at one of every {@code step} operations, for long scenarios. */
+    public static long atOperations(int step, long seed, int repetitions, Supplier<? extends Trial> trials) {
+        return atEvery(Point.OPERATION, step, seed, repetitions, trials);
     }
 
     private enum Point {
