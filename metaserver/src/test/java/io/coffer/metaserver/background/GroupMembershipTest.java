@@ -31,8 +31,11 @@ final class GroupMembershipTest {
 
     private final Set<NodeId> tight = new HashSet<>();
     private final Set<NodeId> lagging = new HashSet<>();
+    private final Set<NodeId> damaged = new HashSet<>();
     private NodeId leader = NODES.getFirst();
     private final List<NodeId> heirs = new ArrayList<>();
+
+    private List<Object> committed = List.of();
 
     @AutoClose
     private final MemoryCluster cluster = new MemoryCluster(new ManualTime(0), 0);
@@ -64,8 +67,8 @@ final class GroupMembershipTest {
     }
 
     @AfterEach
-    void nothingIsCommitted() {
-        assertThat(metadata.commands()).isEmpty();
+    void nothingElseIsCommitted() {
+        assertThat(metadata.commands()).isEqualTo(committed);
     }
 
     private final class Host implements GroupHost {
@@ -85,7 +88,7 @@ final class GroupMembershipTest {
                     10,
                     true,
                     node.id().equals(leader) ? lagging : Set.of(),
-                    false);
+                    damaged.contains(node.id()));
             return new Status(List.of(member), tight.contains(node.id()));
         }
 
@@ -142,6 +145,32 @@ final class GroupMembershipTest {
         membership.run();
         membership.run();
         assertThat(heirs).containsExactly(NODES.get(1), NODES.getFirst());
+    }
+
+    @Test
+    void aDamagedLeaderMovesAtOnceToAnIntactMember() throws Exception {
+        damaged.addAll(NODES.subList(0, 2));
+        membership.run();
+        assertThat(heirs).containsExactly(NODES.get(2));
+    }
+
+    @Test
+    void aDamagedMemberIsBehindAndStaysWhileTheMajorityNeedsIt() throws Exception {
+        damaged.add(NODES.get(1));
+        lagging.add(NODES.get(2));
+        membership.run();
+        membership.run();
+        assertThat(cluster.calls().map().groups().get(GroupId.SYSTEM).behind())
+                .containsExactlyInAnyOrder(NODES.get(1), NODES.get(2));
+        committed = List.copyOf(metadata.commands());
+        assertThat(committed).hasSize(1);
+    }
+
+    @Test
+    void noMemberIsReplacedWhileAllAreDamaged() throws Exception {
+        damaged.addAll(NODES);
+        membership.run();
+        assertThat(heirs).isEmpty();
     }
 
     @Test
