@@ -438,6 +438,14 @@ final class AdminCommandTest {
     }
 
     @Test
+    void severalDisksAreAdoptedByOneCommand() {
+        assertThat(run("disk", "adopt", "a", "b", "--node", "n")).isZero();
+        assertThat(requests)
+                .containsExactly("POST /v1/disks/a/adopt {\"node\":\"n\"}", "POST /v1/disks/b/adopt {\"node\":\"n\"}");
+        assertThat(run("disk", "adopt", "a")).isEqualTo(2);
+    }
+
+    @Test
     void aPathInsteadOfAnIdIsRefused() {
         assertThat(run("disk", "replace", "/disks/1")).isEqualTo(1);
         assertThat(err.toString()).isEqualTo("'/disks/1' is no id: 'list' shows them");

@@ -10,10 +10,12 @@ import io.coffer.common.rpc.JoinClient;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +56,25 @@ final class JoiningTest {
             cluster.startMetaserver("third", token, false);
             cluster.stopLast();
             cluster.startMetaserver("third", token, true);
+        }
+    }
+
+    @Test
+    void aReinstalledDataserverServesTheObjectsOnItsDisk(@TempDir Path directory) throws Exception {
+        byte[] content = new byte[300_000];
+        new Random(1).nextBytes(content);
+        try (SmallCluster cluster = new SmallCluster(directory)) {
+            assertThat(cluster.request("PUT", "/photos", new byte[0]).statusCode())
+                    .isEqualTo(200);
+            assertThat(cluster.request("PUT", "/photos/a", content).statusCode())
+                    .isEqualTo(200);
+            cluster.endGateway();
+            cluster.stopLast();
+
+            Files.move(directory.resolve("disk"), directory.resolve("reinstalled-disk"));
+            cluster.startDataserver("reinstalled", cluster.token("dataserver"));
+            cluster.startGateway("");
+            assertThat(cluster.request("GET", "/photos/a", new byte[0]).body()).isEqualTo(content);
         }
     }
 }
