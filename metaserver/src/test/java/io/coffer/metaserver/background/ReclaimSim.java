@@ -18,6 +18,8 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.BackupMarks;
+import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.WriteCondition;
@@ -234,8 +236,7 @@ final class ReclaimSim {
                 if (backup == null) {
                     running = new Backup(cluster.backups().beginKeeping());
                 } else if (backup.uncopied.isEmpty()) {
-                    newest = backup;
-                    cluster.backups().finishKeeping(backup.marks);
+                    finish(backup);
                 } else if (random.nextDouble() >= faultRate / 2) {
                     GroupId group = backup.uncopied.remove();
                     committed.values().stream()
@@ -245,6 +246,18 @@ final class ReclaimSim {
                 }
             } catch (BackupException e) {
                 assertThat(faultRate).as(e.getMessage()).isPositive();
+            }
+        }
+
+        /** A backup is complete once the system group has recorded that, even if the answer is lost. */
+        private void finish(Backup backup) throws BackupException {
+            try {
+                cluster.backups().finishKeeping(backup.marks);
+            } finally {
+                DocumentReply stored = metadata.document(BackupMarks.NAME).orElseThrow();
+                if (BackupMarks.decode(stored.value()).finished().equals(backup.marks)) {
+                    newest = backup;
+                }
             }
         }
 
