@@ -181,6 +181,13 @@ public final class RealFileSystem implements FileSystem {
         return AsynchronousFileChannel.open(real, options, new PortableStorageFile.CallingThread(), owner);
     }
 
+    /** Creates a new directory that only its owner may enter. It is not synced. */
+    public void createPrivateDirectory(String path) throws IOException {
+        Path real = below(path);
+        var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+        translated(() -> Files.createDirectory(real, owner));
+    }
+
     /** Whether every user of this machine may read a file. */
     public boolean isReadableByAll(String path) throws IOException {
         try {

@@ -41,6 +41,13 @@ class RealFileSystemTest extends FileSystemContract {
     }
 
     @Test
+    void onlyItsOwnerMayEnterAPrivateDirectory() throws Exception {
+        RealFileSystem.at(directory).createPrivateDirectory("private");
+        assertThat(Files.getPosixFilePermissions(directory.resolve("private")))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @Test
     void failuresSayMoreThanThePath() throws Exception {
         assertThatThrownBy(() -> files.open("none", OpenMode.READ))
                 .hasMessageEndingWith("none: no such file or directory");

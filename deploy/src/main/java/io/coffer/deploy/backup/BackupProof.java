@@ -33,13 +33,14 @@ public final class BackupProof {
      * @throws DamagedException if the backup does not restore
      */
     public void verify(BackupReader backup) throws IOException {
-        FileSystem parent = RealFileSystem.at(scratch);
+        RealFileSystem parent = RealFileSystem.at(scratch);
         String name = "coffer-verify-" + UUID.randomUUID();
         // The unpacked files are not encrypted, so they must not outlive an interrupted command.
         Thread cleanUp = Thread.ofPlatform().unstarted(() -> deleteAtExit(parent, name));
         Runtime.getRuntime().addShutdownHook(cleanUp);
         try {
-            parent.createDirectories(name);
+            // RocksDB writes files there that every user could read.
+            parent.createPrivateDirectory(name);
             restoreInto(parent.subdirectory(name), backup);
         } finally {
             parent.deleteRecursively(name);

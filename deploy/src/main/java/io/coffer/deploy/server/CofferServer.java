@@ -236,7 +236,7 @@ public final class CofferServer implements AutoCloseable {
                     new MetaServerIdentity(identity.cluster(), identity.node()),
                     version(),
                     config.directories(),
-                    directories.first()::belongings);
+                    () -> directories.first().belongings(key));
             metrics.observe(open(BackupWorker.start(source, gateway.backups(), () -> map(gateway), WallClock.SYSTEM)));
             open(gateway.startAccessLogs(identity.node(), directories.first().existing(StoreDirectory.META)));
             open(gateway.domains().start());

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +92,8 @@ final class StoreDirectories {
         if (used.isEmpty()) {
             return new StoreDirectories(all, halfFounded, Map.of(), null, null);
         }
-        Map<FileSystem, StoreDirectory> holders = holders(used);
+        Map<FileSystem, StartException> damaged = new LinkedHashMap<>();
+        Map<FileSystem, StoreDirectory> holders = holders(used, damaged);
         StoreDirectory holder = holders.values().iterator().next();
         ClusterId cluster = holder.identity().orElseThrow().cluster();
         for (StoreDirectory directory : used) {
@@ -102,6 +104,7 @@ final class StoreDirectories {
             }
         }
         try {
+            requireAnotherCopy(holders.keySet(), damaged, cluster);
             return new StoreDirectories(
                     all, halfFounded, holders, cluster, CopyChoice.among(holders.keySet(), cluster));
         } catch (IOException e) {
@@ -109,11 +112,27 @@ final class StoreDirectories {
         }
     }
 
-    /** The directories with metadata, which may be old copies. */
-    private static Map<FileSystem, StoreDirectory> holders(List<StoreDirectory> used) throws StartException {
+    /** A directory with a damaged identity is filled again, so it must not be the only one that has everything. */
+    private static void requireAnotherCopy(
+            Set<FileSystem> intact, Map<FileSystem, StartException> damaged, ClusterId cluster)
+            throws IOException, StartException {
+        List<FileSystem> both = new ArrayList<>(intact);
+        both.addAll(damaged.keySet());
+        if (!damaged.isEmpty()
+                && CopyChoice.among(both, cluster).without(damaged.keySet()).isEmpty()) {
+            throw damaged.values().iterator().next();
+        }
+    }
+
+    /**
+     * The directories with metadata, which may be old copies.
+     *
+     * @param damaged gets those that are left out because their identity is damaged
+     */
+    private static Map<FileSystem, StoreDirectory> holders(
+            List<StoreDirectory> used, Map<FileSystem, StartException> damaged) throws StartException {
         Map<FileSystem, StoreDirectory> holders = new LinkedHashMap<>();
         StoreDirectory holder = null;
-        StartException damaged = null;
         for (StoreDirectory directory : used) {
             boolean holds = false;
             try {
@@ -123,7 +142,7 @@ final class StoreDirectories {
                     throw e;
                 }
                 LOG.warn("{}", e.getMessage());
-                damaged = e;
+                damaged.put(directory.existing(StoreDirectory.META), e);
             }
             if (holds && !isForeign(directory)) {
                 if (holder != null && !holder.identity().equals(directory.identity())) {
@@ -134,8 +153,8 @@ final class StoreDirectories {
                 holders.put(directory.existing(StoreDirectory.META), directory);
             }
         }
-        if (holder == null && damaged != null) {
-            throw damaged;
+        if (holder == null && !damaged.isEmpty()) {
+            throw damaged.values().iterator().next();
         }
         if (holder == null) {
             throw new StartException(

@@ -2,6 +2,7 @@ package io.coffer.deploy.server;
 
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
@@ -47,6 +48,8 @@ final class StoreDirectory {
 
     private static final Pattern FORM =
             Pattern.compile("coffer-store: 1\ncluster: ([0-9a-f-]{36})\nnode: ([0-9a-f-]{36})\n");
+
+    private static final Pattern OTHER_LAYOUT = Pattern.compile("coffer-store: (?!1\n)\\d+\n");
 
     private final String path;
     private final FileSystem files;
@@ -138,8 +141,37 @@ final class StoreDirectory {
             if (!files.exists(STORE)) {
                 return Optional.empty();
             }
-            return Optional.of(Identity.of(path + "/" + STORE, files.readSmall(STORE, MAX_STORE_BYTES)));
+            byte[] content = files.readSmall(STORE, MAX_STORE_BYTES);
+            Optional<Identity> checked = identityOfMetadata().filter(known -> isMeant(known, content));
+            return checked.isPresent() ? checked : Optional.of(Identity.of(path + "/" + STORE, content));
         });
+    }
+
+    /** Unlike the file {@code store}, it has a checksum. Empty if it is missing or damaged. */
+    private Optional<Identity> identityOfMetadata() throws IOException {
+        try {
+            return MetaServerIdentity.read(files.subdirectory(META))
+                    .map(found -> new Identity(found.cluster(), found.node()));
+        } catch (DamagedFileException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether a file {@code store}, which may be damaged, belongs neither to another store nor to a newer release. */
+    private static boolean isMeant(Identity identity, byte[] content) {
+        String text = new String(content, StandardCharsets.UTF_8);
+        return FORM.matcher(text).matches()
+                ? text.contains(identity.cluster().toString())
+                        || text.contains(identity.node().toString())
+                : !OTHER_LAYOUT.matcher(text).lookingAt();
+    }
+
+    /** The intact content of the file {@code store} in the directory whose metadata are in use. */
+    private byte[] storeContent() throws IOException {
+        Optional<Identity> checked = identityOfMetadata();
+        return checked.isPresent()
+                ? text(checked.get()).getBytes(StandardCharsets.UTF_8)
+                : files.readSmall(STORE, MAX_STORE_BYTES);
     }
 
     /** The cluster whose chunks are in it; empty if there are none, or if it isn't readable, which the disk's own opening tells. */
@@ -204,6 +236,7 @@ final class StoreDirectory {
 
     /**
      * Gets what belongs to the metadata beside them: who the store is, and its keys. Writes only what is missing or differs.
+     * A damaged file {@code store} is written again in the holder too.
      *
      * @param holder a complete directory of the same store
      * @throws IOException also if the store's key, which never changes, has become another one in either of them: it has no checksum that would
@@ -211,7 +244,8 @@ final class StoreDirectory {
      */
     void takeKeysOf(StoreDirectory holder) throws IOException {
         String storeKey = KEYS + "/" + ClusterKey.FILE;
-        if (hasSame(STORE, holder) && files.exists(storeKey) && !hasSame(storeKey, holder)) {
+        byte[] store = holder.storeContent();
+        if (hasContent(STORE, store) && files.exists(storeKey) && !hasSame(storeKey, holder)) {
             throw new IOException(path + "/" + storeKey + " and " + holder.path + "/" + storeKey
                     + " differ: one of them is damaged. Replace it with the other one");
         }
@@ -221,7 +255,12 @@ final class StoreDirectory {
                 take(KEYS + "/" + key, holder);
             }
         }
-        take(STORE, holder);
+        if (!hasContent(STORE, store)) {
+            files.replace(STORE, store);
+        }
+        if (holder.has(STORE) && !holder.hasContent(STORE, store)) {
+            holder.files.replace(STORE, store);
+        }
     }
 
     boolean hasStoreKey() {
@@ -250,19 +289,27 @@ final class StoreDirectory {
     }
 
     private boolean hasSame(String file, StoreDirectory holder) throws IOException {
-        return files.exists(file)
-                && Arrays.equals(files.readSmall(file, MAX_KEY_BYTES), holder.files.readSmall(file, MAX_KEY_BYTES));
+        return hasContent(file, holder.files.readSmall(file, MAX_KEY_BYTES));
     }
 
-    /** What a backup has beside the metadata: who the store is, and its keys, by their paths. */
-    SortedMap<String, byte[]> belongings() throws IOException {
+    private boolean hasContent(String file, byte[] content) throws IOException {
+        return files.exists(file) && Arrays.equals(files.readSmall(file, MAX_KEY_BYTES), content);
+    }
+
+    /**
+     * What a backup has beside the metadata: who the store is, and its keys, by their paths.
+     *
+     * @param inUse the store's key, whose file has no checksum and may have been damaged since the start
+     */
+    SortedMap<String, byte[]> belongings(ClusterKey inUse) throws IOException {
         SortedMap<String, byte[]> found = new TreeMap<>();
-        found.put(STORE, files.readSmall(STORE, MAX_STORE_BYTES));
+        found.put(STORE, storeContent());
         for (String key : files.list(KEYS)) {
             if (!key.endsWith(FileSystem.TEMPORARY_SUFFIX) && !key.equals(LOST_AND_FOUND)) {
                 found.put(KEYS + "/" + key, files.readSmall(KEYS + "/" + key, MAX_KEY_BYTES));
             }
         }
+        found.put(KEYS + "/" + ClusterKey.FILE, inUse.bytes());
         return found;
     }
 

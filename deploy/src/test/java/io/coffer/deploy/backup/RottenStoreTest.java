@@ -92,6 +92,23 @@ final class RottenStoreTest {
                 .contains("there is no directory");
     }
 
+    @Test
+    void aBackupHasTheKeyInUseThoughItsFileIsDamaged() throws Exception {
+        Path file = temp.resolve("a").resolve(BackupSource.CLUSTER_KEY);
+        try (CofferServer server = start("a")) {
+            byte[] key = Files.readAllBytes(file);
+            byte[] damaged = key.clone();
+            damaged[0] ^= 1;
+            Files.write(file, damaged);
+            assertThat(admin(server, "backup", "create", temp.resolve("backups").toString(), "--unencrypted"))
+                    .startsWith("0 ");
+            String id = repository().list().backups().getFirst().id();
+            try (InputStream stored = repository().read(id).open(BackupSource.CLUSTER_KEY)) {
+                assertThat(stored).hasBinaryContent(key);
+            }
+        }
+    }
+
     private BackupRepository repository() throws IOException {
         DirectoryTarget target = new DirectoryTarget(RealFileSystem.at(temp.resolve("backups")));
         return BackupRepository.open(

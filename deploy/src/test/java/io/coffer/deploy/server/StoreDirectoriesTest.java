@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.id.DiskId;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.format.DiskIdentity;
@@ -76,12 +77,7 @@ class StoreDirectoriesTest {
     /** The first directory was opened, gave the second one up, and then failed. */
     @Test
     void aDirectoryThatWasGivenUpDuringTheStartIsNotUsed() throws Exception {
-        found("one", "two");
-        RealFileSystem files = RealFileSystem.at(temp);
-        files.createDirectories("two/meta");
-        for (String file : List.of("store", "meta/identity")) {
-            Files.copy(temp.resolve("one").resolve(file), temp.resolve("two").resolve(file));
-        }
+        foundWithCopy();
         UUID one = UUID.randomUUID();
         UUID two = UUID.randomUUID();
         writeRecord("one", one, 1, one + " " + two);
@@ -91,6 +87,68 @@ class StoreDirectoriesTest {
         writeRecord("one", one, 2, one.toString());
         writeRecord("two", two, 2, one.toString());
         assertThat(directories.passOverFirst()).isFalse();
+    }
+
+    /** The second directory hung, so it does not know that the first one went on without it. */
+    @Test
+    void anOldCopyIsNotUsedBecauseTheIdentityOfTheCurrentOneIsDamaged() throws Exception {
+        foundWithCopy();
+        UUID one = UUID.randomUUID();
+        UUID two = UUID.randomUUID();
+        writeRecord("one", one, 1, one + " " + two);
+        writeRecord("two", two, 1, one + " " + two);
+        flip("one/meta/identity", 20);
+        assertThat(look("one", "two").first().path()).endsWith("two");
+        writeRecord("one", one, 2, one.toString());
+        assertThatThrownBy(() -> look("one", "two"))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("identity file");
+    }
+
+    @Test
+    void aDamagedStoreFileIsNeitherCopiedNorBackedUp() throws Exception {
+        foundWithCopy();
+        byte[] intact = Files.readAllBytes(temp.resolve("one/store"));
+        ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES]);
+        List<StoreDirectory> both = look("one", "two").all();
+        for (int at = 0; at < intact.length; at++) {
+            flip("one/store", at);
+            assertThat(both.getFirst().belongings(key).get("store")).isEqualTo(intact);
+            both.getLast().takeKeysOf(both.getFirst());
+            assertThat(temp.resolve("two/store")).hasBinaryContent(intact);
+            assertThat(temp.resolve("one/store")).hasBinaryContent(intact);
+        }
+    }
+
+    @Test
+    void aDamagedStoreFileDoesNotPreventAStart() throws Exception {
+        StoreDirectory.Identity identity = foundWithCopy();
+        int version = "coffer-store: ".length();
+        for (int at = 0; at < Files.size(temp.resolve("one/store")); at++) {
+            flip("one/store", at);
+            if (at == version) {
+                assertThatThrownBy(() -> look("one", "two")).hasMessageContaining("newer release");
+            } else {
+                assertThat(look("one", "two").identity(UUID::randomUUID)).isEqualTo(identity);
+            }
+            flip("one/store", at);
+        }
+    }
+
+    private StoreDirectory.Identity foundWithCopy() throws Exception {
+        StoreDirectory.Identity identity = found("one", "two");
+        Files.createDirectories(temp.resolve("one/keys"));
+        Files.createDirectories(temp.resolve("two/meta"));
+        for (String file : List.of("store", "meta/identity")) {
+            Files.copy(temp.resolve("one").resolve(file), temp.resolve("two").resolve(file));
+        }
+        return identity;
+    }
+
+    private void flip(String file, int at) throws IOException {
+        byte[] content = Files.readAllBytes(temp.resolve(file));
+        content[at] ^= 2;
+        Files.write(temp.resolve(file), content);
     }
 
     private void writeRecord(String directory, UUID id, int generation, String members) throws IOException {
