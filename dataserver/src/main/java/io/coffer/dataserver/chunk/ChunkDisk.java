@@ -465,6 +465,7 @@ public final class ChunkDisk implements AutoCloseable {
             return false;
         }
         if (entry.state() == ChunkEntry.State.CORRUPT) {
+            damaged.remind(key, entry);
             throw new ChunkException(ChunkError.CORRUPT, key + " is damaged on disk " + path());
         }
         return true;

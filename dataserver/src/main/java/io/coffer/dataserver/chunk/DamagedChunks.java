@@ -61,6 +61,11 @@ final class DamagedChunks {
         tell(() -> listener.damaged(addresses.apply(key, entry), what));
     }
 
+    /** Tells the listener again of a damaged chunk. It has dropped the chunk if the disk was not a member of the volume at the time. */
+    void remind(ChunkKey key, ChunkEntry entry) {
+        tell(() -> listener.damaged(addresses.apply(key, entry), "was found damaged earlier"));
+    }
+
     private void tell(Runnable report) {
         boolean full = listener.isFull();
         if (!full) {

@@ -463,9 +463,9 @@ public final class Segment {
         }
     }
 
-    /** Whether the index knows all that is in the segment. */
+    /** Whether the index knows all that is in the segment. A missing file may be put back with records that no start has read. */
     public boolean isCovered() {
-        return phase != Phase.DAMAGED && isSettled();
+        return phase != Phase.DAMAGED && !missingAtStart && isSettled();
     }
 
     /** Whether what became of every region is in the index. */

@@ -70,6 +70,9 @@ final class Comparison {
     private @Nullable ChunkPage page;
     private int inPage;
 
+    /** Whether the source was asked for more than the page that follows its fence. */
+    private boolean askedLater;
+
     private final Set<ChunkSource> complete = new HashSet<>();
     private final Set<ChunkSource> abandoned = new HashSet<>();
     private boolean missing;
@@ -235,13 +238,7 @@ final class Comparison {
                 page = next(source);
                 inPage = 0;
             } catch (ChunkException e) {
-                unasked = "; disk " + source.place().disk() + " can't be: " + e.getMessage();
-                if (map.isAbandoned(source.place())) {
-                    abandoned.add(source);
-                } else {
-                    missing |= isAwaited(source, e.error());
-                }
-                nextSource();
+                leaveOut(source, e);
             }
             return 0;
         }
@@ -259,8 +256,19 @@ final class Comparison {
         return bytes;
     }
 
+    private void leaveOut(ChunkSource source, ChunkException why) throws ChunkException {
+        unasked = "; disk " + source.place().disk() + " can't be: " + why.getMessage();
+        if (map.isAbandoned(source.place())) {
+            abandoned.add(source);
+        } else {
+            missing |= isAwaited(source, why.error());
+        }
+        nextSource();
+    }
+
     private ChunkPage next(ChunkSource source) throws ChunkException {
         ChunkStore store = copier.store(source);
+        askedLater = fenced;
         if (!fenced) {
             store.fence(source.place().disk(), volume.id(), volume.epoch());
             fenced = true;
@@ -291,6 +299,16 @@ final class Comparison {
             after = start();
             return;
         }
+        copies.drain();
+        if (askedLater) {
+            try {
+                // It may have restarted as an old image meanwhile, and then refuses until its setback is counted.
+                copier.store(source).fence(source.place().disk(), volume.id(), volume.epoch());
+            } catch (ChunkException e) {
+                leaveOut(source, e);
+                return;
+            }
+        }
         complete.add(source);
         known |= isCurrent(source);
         nextSource();
@@ -306,6 +324,7 @@ final class Comparison {
             countedBytes += chunk.length();
             return 0;
         }
+        askedLater = true;
         copies.add(() -> new Copy(extent, copy(source, chunk)));
         return Math.max(1, chunk.extentLength());
     }

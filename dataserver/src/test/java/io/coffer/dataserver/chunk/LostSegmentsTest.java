@@ -170,6 +170,24 @@ final class LostSegmentsTest {
     }
 
     @Test
+    void aFileThatIsPutBackAfterAnOrderlyStopGivesBackTheChunksThatTheIndexNeverKnew() throws Exception {
+        put(0, 1);
+        put(1, 3);
+        String path = fileOf(store.address(0));
+        files.kill();
+        files.rename(path, "found");
+        open();
+        assertThat(store.store.list(store.id(), null, Long.MAX_VALUE, 100)).hasSize(1);
+        store.close();
+        files.rename("found", path);
+        open();
+        put(3, 4);
+        for (long number = 0; number < 4; number++) {
+            assertThat(store.get(store.address(number), LENGTH)).isEqualTo(OpenStore.bytes(number, LENGTH));
+        }
+    }
+
+    @Test
     void aChunkThatWasMovedIntoALostSegmentIsNotTakenForItsErasedRecord() throws Exception {
         put(0, PER_SEGMENT + 1);
         restart();
@@ -241,7 +259,9 @@ final class LostSegmentsTest {
         }
         refuses(ChunkError.CORRUPT, () -> store.get(store.address(0), LENGTH));
         store.reclaim();
+        store.damaged.clear(); // repair drops the chunks of a disk that is not a member
         refuses(ChunkError.CORRUPT, () -> has(0));
+        assertThat(store.damaged).as("a comparison leaves it to the queue").containsExactly(store.address(0));
         assertThat(has(1)).isTrue();
         assertThat(store.store.doubts()).isEmpty();
     }

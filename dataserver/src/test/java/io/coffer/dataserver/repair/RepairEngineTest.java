@@ -513,6 +513,19 @@ final class RepairEngineTest {
         runUntil(engine, () -> onTheMap(1).isCurrent());
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {Member.BEHIND_FROM_THE_START, 5})
+    void aSourceThatRestartsAfterItsFenceProvesNothingUntilItIsRegistered(long behindSince) throws Exception {
+        add(1, mine().behindSince(behindSince));
+        put(there, 1, 7);
+        RepairEngine engine = engine();
+        engine.steps().getFirst().step(); // fences and lists
+        there.store.delete(chunk(there, 1, 7)); // an old image
+        there.store.refuseFences(true);
+        runUntil(engine, () -> engine.done().postponed() > 0 || !caughtUp().isEmpty());
+        assertThat(caughtUp()).isEmpty();
+    }
+
     /** This disk has committed the chunk and lost it in a restart. Its writer asks again only if it takes longer than the lease. */
     @Test
     void aMemberThatHasStartedWaitsForWritesThatStillHangOnTheOthers() throws Exception {
