@@ -51,7 +51,7 @@ final class OrphanPass {
     private final Count doubted = new Count();
     private final Count older = new Count();
 
-    /** Orphans whose deletion the disk has missed. They need no operator's word and no budget, and are in none of the other counts. */
+    /** Orphans whose deletion the disk has missed. They need no operator's word and no budget, unless the disk has many other orphans. */
     private final Count missed = new Count();
 
     /** What may still be deleted; negative while the disk is counted. */
@@ -66,6 +66,11 @@ final class OrphanPass {
         void add(ChunkDescriptor chunk) {
             chunks++;
             bytes += chunk.length();
+        }
+
+        void add(Count other) {
+            chunks += other.chunks;
+            bytes += other.bytes;
         }
     }
 
@@ -155,9 +160,14 @@ final class OrphanPass {
         return chunk.address().extent().birthMillis() < held.restoredMillis();
     }
 
-    /** After a restore, members count as current without the extents that the backup lacks, so their answers prove nothing about older chunks. */
+    /**
+     * After a restore, members count as current without the extents that the backup lacks, so their answers prove nothing about older chunks. While
+     * any disk holds many orphans, the metadata are in doubt, and the other copies may have been deleted as orphans.
+     */
     private boolean isMissedDeletion(ClusterMap map, ChunkDescriptor orphan) {
-        return !isDoubted(orphan) && missedDeletions.includes(map, orphan.address());
+        return !isDoubted(orphan)
+                && held.items().stream().noneMatch(item -> item.reason() == Reason.MANY)
+                && missedDeletions.includes(map, orphan.address());
     }
 
     private void count(ClusterMap map, ChunkDescriptor orphan) {
@@ -186,12 +196,16 @@ final class OrphanPass {
                 .orElse(-1);
         // An operator's word is for what he was shown, and for what may have come since without one.
         boolean allowed = word >= 0 ? young.bytes <= word + limit : doubted.chunks == 0 && young.bytes <= limit;
+        boolean many = !allowed && doubted.chunks == 0;
+        if (many) {
+            young.add(missed);
+        }
         List<HeldOrphans.Item> items = new ArrayList<>();
         if (older.chunks > 0) {
             items.add(new HeldOrphans.Item(disk.id(), Reason.OLDER, older.chunks, older.bytes, false));
         }
         if (young.chunks > 0 && !allowed) {
-            Reason reason = doubted.chunks > 0 ? Reason.RESTORED : Reason.MANY;
+            Reason reason = many ? Reason.MANY : Reason.RESTORED;
             items.add(new HeldOrphans.Item(disk.id(), reason, young.chunks, young.bytes, false));
         }
         for (HeldOrphans.Item item : items) {
@@ -200,7 +214,7 @@ final class OrphanPass {
             }
         }
         notes.change(before -> before.with(disk.id(), items).of(map.disks()::containsKey));
-        if (missed.chunks == 0 && (young.chunks == 0 || !allowed)) {
+        if (many || missed.chunks == 0 && (young.chunks == 0 || !allowed)) {
             return Step.Progress.DONE;
         }
         budget = allowed ? young.bytes : 0;

@@ -173,14 +173,35 @@ final class OrphanCollectorTest {
     }
 
     @Test
-    void missedDeletionsTakeNoOtherOrphansWithThem() throws Exception {
-        Set<ExtentId> everywhere = Set.of(orphan(), orphan(), orphan());
-        cluster.chunks.get(FIRST).remove(orphan());
+    void aDiskWithManyOtherOrphansKeepsThoseThatLookLikeMissedDeletions() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            orphan();
+        }
+        cluster.chunks.get(SECOND).remove(orphan());
         time.advance(Duration.ofHours(26));
 
         pass();
 
-        assertThat(on(SECOND)).isEqualTo(everywhere);
+        assertThat(on(FIRST)).hasSize(4);
+        assertThat(cluster.heldOrphans().items()).contains(new HeldOrphans.Item(FIRST, Reason.MANY, 4, 4, false));
+    }
+
+    @Test
+    void anOperatorsWordForOneDiskDoesNotDeleteTheCopiesOnAnother() throws Exception {
+        committed(10);
+        time.advance(Duration.ofHours(26));
+        cluster.groups.all().forEach(metadata::lose);
+        pass();
+        metadata.given()
+                .document(HeldOrphans.NAME, cluster.heldOrphans().allow(FIRST).encode());
+
+        pass();
+        pass();
+
+        assertThat(on(FIRST)).isEmpty();
+        assertThat(on(SECOND)).hasSize(10);
+        assertThat(cluster.heldOrphans().items())
+                .containsExactly(new HeldOrphans.Item(SECOND, Reason.MANY, 10, 10, false));
     }
 
     @Test
