@@ -70,8 +70,9 @@ public final class BackupHold {
         }
     }
 
-    boolean mustYield(ClusterMap map) {
-        return retention.isShortOfSpace(map);
+    /** @param policies the names of the configured protection policies */
+    boolean mustYield(ClusterMap map, List<String> policies) {
+        return retention.isShortOfSpace(map, UnusedVolumes.unneeded(map, policies));
     }
 
     /** Adds the extents that have come due since the last count. */

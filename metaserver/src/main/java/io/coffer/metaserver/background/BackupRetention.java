@@ -8,6 +8,7 @@ import io.coffer.common.placement.DiskChoice;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The bounds within which deleted and replaced data are kept for a restore of the newest backup.
@@ -29,11 +30,15 @@ public record BackupRetention(Duration keepDeleted, int minFreePercent) {
         }
     }
 
-    /** Whether some kind of volume has a nearly full member in each of its open volumes. One full disk is no shortage while writes can avoid it. */
-    boolean isShortOfSpace(ClusterMap map) {
+    /**
+     * Whether some kind of volume has a nearly full member in each of its volumes. One full disk is no shortage while writes can avoid it.
+     *
+     * @param isUnneeded tests for volumes that get no new extents
+     */
+    boolean isShortOfSpace(ClusterMap map, Predicate<Volume> isUnneeded) {
         Map<String, Boolean> hasRoom = new HashMap<>();
         for (Volume volume : map.volumes().values()) {
-            if (volume.state() == Volume.State.OPEN) {
+            if (!isUnneeded.test(volume)) {
                 hasRoom.merge(
                         volume.policy(),
                         volume.members().stream().noneMatch(member -> isNearlyFull(map, member)),
@@ -43,12 +48,11 @@ public record BackupRetention(Duration keepDeleted, int minFreePercent) {
         return hasRoom.containsValue(false);
     }
 
-    /** A disk that can't make another segment turns read-only, although its open segments still count as free. */
+    /** A full disk reports no free bytes. A disk that is mounted read-only gains nothing from deletions. */
     private boolean isNearlyFull(ClusterMap map, Member member) {
         Disk disk = map.disks().get(member.disk());
         return disk != null
                 && !DiskChoice.isGone(map, member)
-                && (disk.state() == Disk.State.READ_ONLY
-                        || disk.freeBytes() < disk.totalBytes() / 100.0 * minFreePercent);
+                && disk.freeBytes() < disk.totalBytes() / 100.0 * minFreePercent;
     }
 }

@@ -89,7 +89,7 @@ final class Reclaimer implements Step {
             delete(group, due);
         } else if (mark.isPresent()) {
             due = due(group, now);
-            if (due.isEmpty() || !hold.mustYield(readMap())) {
+            if (due.isEmpty() || !hold.mustYield(readMap(), policies.get())) {
                 hold.count(group, mark.getAsLong());
                 return Progress.DONE;
             }

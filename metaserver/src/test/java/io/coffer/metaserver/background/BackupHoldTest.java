@@ -95,7 +95,8 @@ final class BackupHoldTest {
     }
 
     private void reclaim() throws Exception {
-        Reclaimer reclaimer = new Reclaimer(calls, new Chunks(cluster), cluster.groups, time, hold, List::of);
+        Reclaimer reclaimer =
+                new Reclaimer(calls, new Chunks(cluster), cluster.groups, time, hold, () -> List.of(VOLUME.policy()));
         while (reclaimer.run() == Step.Progress.MORE) {}
     }
 
@@ -197,10 +198,38 @@ final class BackupHoldTest {
         pass(GRACE);
         assertThat(stored()).containsOnly(named, current);
 
-        cluster.report(SECOND, Disk.State.READ_ONLY, 100);
+        cluster.report(SECOND, Disk.State.READ_ONLY, 0);
         pass(Duration.ZERO);
         assertThat(stored()).containsOnly(current);
         assertThat(hold.figures()).isEqualTo(new BackupHold.Figures(0, LENGTH));
+    }
+
+    @Test
+    void aDiskThatIsMountedReadOnlyIsNoShortage() throws Exception {
+        ExtentId named = put();
+        backUp();
+        ExtentId current = put();
+        cluster.report(FIRST, Disk.State.READ_ONLY, 900);
+        pass(GRACE);
+        assertThat(stored()).containsOnly(named, current);
+    }
+
+    @Test
+    void fullVolumesOfAFormerPolicyAreNoShortage() throws Exception {
+        metadata.given()
+                .volume(new Volume(
+                        new VolumeId(2),
+                        1,
+                        "replica-2",
+                        new ProtectionScheme.Replicated(2),
+                        Volume.State.OPEN,
+                        List.of(new Member(NODE, FIRST), new Member(NODE, SECOND))));
+        ExtentId named = put();
+        backUp();
+        ExtentId current = put();
+        cluster.report(SECOND, Disk.State.READ_ONLY, 0);
+        pass(GRACE);
+        assertThat(stored()).containsOnly(named, current);
     }
 
     @Test
