@@ -98,12 +98,24 @@ public final class DiskAdoption {
             }
         }
         List<?> ids = foreign.values().stream().map(DiskIdentity::disk).toList();
+        foreign.entrySet()
+                .removeIf(found -> found.getValue().node().equals(self.id()) && !isGivenAway(map, found.getKey()));
         foreign.values()
                 .removeIf(identity -> !identity.cluster().equals(cluster)
-                        || identity.node().equals(self.id())
                         || !map.disks().containsKey(identity.disk())
                         || Collections.frequency(ids, identity.disk()) > 1);
         return foreign;
+    }
+
+    /** A restore may have returned a disk of this node to its former one. This node must then register, so that an operator can name it. */
+    private boolean isGivenAway(ClusterMap map, String path) {
+        try (DiskDirectory directory =
+                DiskDirectory.inspect(surroundings.files().apply(path), path)) {
+            return directory.isGivenAway(map);
+        } catch (DiskRefusedException | IOException e) {
+            LOG.debug("{} is reported when it is opened", path, e);
+            return false;
+        }
     }
 
     private static boolean isInUse(ClusterMap map, DiskIdentity identity) {

@@ -25,6 +25,8 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
+import io.coffer.common.metadata.cluster.ClusterMapReply;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.time.ManualTime;
@@ -46,6 +48,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -300,7 +303,27 @@ final class DiskAdoptionTest {
         ClusterMap backup = metadata.map();
         start(NEW, "disk");
         stop();
-        assertThat(open(backup, NEW, "disk").disks()).hasSize(1);
+        // A restore tells its map and takes no command.
+        metadata.intercept((call, proceed) -> call.message() instanceof ClusterQuery.GetClusterMap
+                ? CompletableFuture.completedFuture(new ClusterMapReply(backup))
+                : CompletableFuture.failedFuture(MetadataUnavailableException.notHere("a restore is under way")));
+        assertThat(open(adoption(NEW, "disk").attempt().orElseThrow(), NEW, "disk")
+                        .disks())
+                .hasSize(1);
+    }
+
+    /** The disk names its adopter, which a restore has forgotten. The process of that node ends when it has opened no disk. */
+    @Test
+    void anOperatorCanReturnADiskToAnAdopterThatTheRestoredMapLacks() throws Exception {
+        Files.write(root.resolve("disk/identity"), new DiskIdentity(CLUSTER, NEW.id(), disk, 1).encode());
+        down(FORMER);
+        DataServer refused = open(adoption(NEW, "disk").attempt().orElseThrow(), NEW, "disk");
+        assertThat(refused.disks()).isEmpty();
+        assertThat(refused.unavailable().getFirst().reason()).contains("coffer admin disk adopt " + disk);
+
+        group.tell(new NodeCommand.ReassignDisk(disk, NEW.id()));
+
+        assertServes(start(NEW, "disk"), NEW);
     }
 
     @Test
