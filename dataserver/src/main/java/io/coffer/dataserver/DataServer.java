@@ -312,6 +312,11 @@ public final class DataServer implements AutoCloseable {
         return List.copyOf(unavailable);
     }
 
+    /** Looks for a disk at a path that was left out at the start, as for one that was missing. */
+    public void lookFor(String path) {
+        unavailable.add(new Unavailable(path, "it has not been opened yet", true));
+    }
+
     /** The paths at which there was nothing at the start, or a disk of another node. */
     List<String> missing() {
         return unavailable.stream()
@@ -419,5 +424,12 @@ public final class DataServer implements AutoCloseable {
         inProcess.close();
         maintenance.close();
         indexMemory.close();
+        // A disk that hangs keeps this server in memory, and must not keep the buffers of the repair's callers too.
+        store.reportRepair(() -> RepairReport.IDLE);
+    }
+
+    /** After {@link #close}: waits until the disk at a path is given back, however long it hangs. */
+    public void awaitClosed(String path) throws InterruptedException {
+        maintenance.awaitClosed(path);
     }
 }

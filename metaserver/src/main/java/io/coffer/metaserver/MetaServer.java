@@ -38,7 +38,6 @@ import io.coffer.metaserver.consensus.MetadataScrubber;
 import io.coffer.metaserver.consensus.RaftFigures;
 import io.coffer.metaserver.consensus.RaftNode;
 import io.coffer.metaserver.consensus.ReplicatedState;
-import io.coffer.metaserver.consensus.ScrubPace;
 import io.coffer.metaserver.consensus.StoredGroups;
 import io.coffer.metaserver.image.ImageSource;
 import io.coffer.metaserver.image.LocalImages;
@@ -470,13 +469,16 @@ public final class MetaServer implements Closeable {
 
     /** Whether the directory in use is damaged and another one can take its place. The copies are verified first. */
     public boolean hasBetterCopy() throws InterruptedException {
-        if (!isDamaged() || !hasCopy()) {
-            return false;
+        return isDamaged() && hasCopy() && scrubber.scrubCopies() && hasCopy();
+    }
+
+    /** See {@link RaftNode#abandonHungDisk}. */
+    public boolean abandonHungDisk() throws IOException {
+        boolean abandoned = raft.abandonHungDisk();
+        if (abandoned) {
+            StoreResources.replaceBackgroundThreads(raft.groups().size());
         }
-        for (ConsensusGroup group : raft.groups()) {
-            group.scrubCopies(ScrubPace.UNLIMITED);
-        }
-        return hasCopy();
+        return abandoned;
     }
 
     /** Whether another directory has all metadata. */

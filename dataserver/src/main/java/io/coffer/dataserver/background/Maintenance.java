@@ -30,6 +30,9 @@ public final class Maintenance implements AutoCloseable {
     /** One for each disk, running. */
     private final List<Upkeep> running = new CopyOnWriteArrayList<>();
 
+    /** One for each disk, with the thread that closes it. */
+    private volatile List<Upkeep> ends = List.of();
+
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -80,7 +83,7 @@ public final class Maintenance implements AutoCloseable {
     public void close() {
         closing.countDown();
         try {
-            List<Upkeep> ends = running.stream().map(this::beginClosing).toList();
+            ends = running.stream().map(this::beginClosing).toList();
             for (Upkeep end : ends) {
                 awaitEnd(end);
             }
@@ -88,6 +91,15 @@ public final class Maintenance implements AutoCloseable {
             Thread.currentThread().interrupt();
         } finally {
             closed.countDown();
+        }
+    }
+
+    /** After {@link #close}: waits until the disk at a path is closed, however long it hangs. */
+    public void awaitClosed(String path) throws InterruptedException {
+        for (Upkeep end : ends) {
+            if (end.disk().path().equals(path)) {
+                end.thread().join();
+            }
         }
     }
 

@@ -91,6 +91,9 @@ public final class CofferServer implements AutoCloseable {
     private final RootCredentials root;
     private final MetaServer metadata;
     private final String metadataDirectory;
+    private final StoreDirectories directories;
+    private final DataServer data;
+    private final MetadataCopies copies;
     private volatile boolean closing;
 
     /** The set of copies is locked while it writes to its directories, and the status must not wait for one that hangs. */
@@ -100,10 +103,11 @@ public final class CofferServer implements AutoCloseable {
             ServerConfig config,
             Map<String, String> environment,
             boolean olderMetadata,
-            Optional<String> failedMetadata)
+            Optional<String> failedMetadata,
+            List<HungDirectory> hung)
             throws Exception {
         this.config = config;
-        StoreDirectories directories = StoreDirectories.at(config.directories());
+        this.directories = StoreDirectories.at(HungDirectory.without(hung, config.directories()));
         failedMetadata.ifPresent(directories::passOver);
         SecureRandom secure = new SecureRandom();
         boolean started = false;
@@ -143,6 +147,7 @@ public final class CofferServer implements AutoCloseable {
             List<DiskConfig> disks = disks(directories, identity, group.map());
             SharedFileSystems shared = SharedFileSystems.of(disks);
             DataServer data = open(openDisks(disks, shared, identity, repairs, secure));
+            this.data = data;
             ChunkStores stores = node -> node.equals(identity.node()) ? Optional.of(data.chunks()) : Optional.empty();
             StoreProtection protection = new StoreProtection(
                     meta.client(),
@@ -225,7 +230,7 @@ public final class CofferServer implements AutoCloseable {
                     config.backup());
 
             meta.scrubber().start(config.storage().scrubPeriod());
-            MetadataCopies copies = open(MetadataCopies.start(meta, directories, identity.cluster()));
+            this.copies = open(MetadataCopies.start(meta, directories, identity.cluster()));
             if (directories.isNew()) {
                 copies.awaitAll(FIRST_COPIES);
             }
@@ -238,7 +243,8 @@ public final class CofferServer implements AutoCloseable {
                     config.directories(),
                     () -> directories.first().belongings(key));
             metrics.observe(open(BackupWorker.start(source, gateway.backups(), () -> map(gateway), WallClock.SYSTEM)));
-            open(gateway.startAccessLogs(identity.node(), directories.first().existing(StoreDirectory.META)));
+            open(HungDirectory.withDeadline(
+                    gateway.startAccessLogs(identity.node(), directories.first().existing(StoreDirectory.META))));
             open(gateway.domains().start());
             this.endpoints = new GatewayEndpoints(
                     config.s3(),
@@ -277,17 +283,18 @@ public final class CofferServer implements AutoCloseable {
     /** The same; with {@code olderMetadata} also with metadata that are older than the objects, as the operator has no others. */
     static CofferServer start(ServerConfig config, Map<String, String> environment, boolean olderMetadata)
             throws StartException, InterruptedException {
-        return start(config, environment, olderMetadata, Optional.empty());
+        return start(config, environment, olderMetadata, Optional.empty(), List.of());
     }
 
     private static CofferServer start(
             ServerConfig config,
             Map<String, String> environment,
             boolean olderMetadata,
-            Optional<String> failedMetadata)
+            Optional<String> failedMetadata,
+            List<HungDirectory> hung)
             throws StartException, InterruptedException {
         try {
-            return new CofferServer(config, environment, olderMetadata, failedMetadata);
+            return new CofferServer(config, environment, olderMetadata, failedMetadata, hung);
         } catch (StartException | InterruptedException | RuntimeException e) {
             throw e;
         } catch (Exception e) {
@@ -313,11 +320,31 @@ public final class CofferServer implements AutoCloseable {
                 && !closing;
     }
 
+    /** If the disk of the metadata in use has hung for long and another directory has them all, closes the store without waiting for that disk. */
+    Optional<HungDirectory> closeIfHung() throws IOException, InterruptedException {
+        if (closing || !metadata.abandonHungDisk() || closing) {
+            return Optional.empty();
+        }
+        LOG.error("the disk of the metadata in use does not answer: starting again without {}", metadataDirectory);
+        opened.remove(metadata);
+        close();
+        return Optional.of(HungDirectory.leave(directories, metadata, data));
+    }
+
+    /** Opens the disk of a directory that had hung, and gives it a new copy of the metadata. */
+    void takeBack(StoreDirectory directory) {
+        LOG.info("{} answers again", directory.path());
+        directories.add(directory);
+        data.lookFor(directory.pathOf(StoreDirectory.DISK));
+        copies.add(directory);
+    }
+
     /** Starts a store in the place of this one, which was closed, at the same addresses and with the metadata of another directory. */
-    CofferServer startElsewhere(Map<String, String> environment) throws StartException, InterruptedException {
+    CofferServer startElsewhere(Map<String, String> environment, List<HungDirectory> hung)
+            throws StartException, InterruptedException {
         ServerConfig same = config.withS3(new HostPort(config.s3().address().host(), s3().getPort()))
                 .withAdmin(new HostPort(config.admin().address().host(), admin().getPort()));
-        return start(same, environment, false, Optional.of(metadataDirectory));
+        return start(same, environment, false, Optional.of(metadataDirectory), hung);
     }
 
     public URI s3() {

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +34,7 @@ final class MetadataCopies implements AutoCloseable {
 
     private final MetaServer meta;
     private final StoreDirectory holder;
-    private final List<StoreDirectory> others;
+    private final List<StoreDirectory> others = new CopyOnWriteArrayList<>();
     private final ClusterId cluster;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(new NamedThreads("metadata-copies"));
@@ -49,9 +50,7 @@ final class MetadataCopies implements AutoCloseable {
     private MetadataCopies(MetaServer meta, StoreDirectories directories, ClusterId cluster) {
         this.meta = meta;
         this.holder = directories.first();
-        this.others = directories.all().stream()
-                .filter(directory -> directory != holder)
-                .toList();
+        directories.all().stream().filter(directory -> directory != holder).forEach(others::add);
         this.cluster = cluster;
     }
 
@@ -59,9 +58,21 @@ final class MetadataCopies implements AutoCloseable {
     static MetadataCopies start(MetaServer meta, StoreDirectories directories, ClusterId cluster) {
         MetadataCopies copies = new MetadataCopies(meta, directories, cluster);
         if (!copies.others.isEmpty()) {
-            copies.thread.scheduleWithFixedDelay(copies::keep, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+            copies.schedule();
         }
         return copies;
+    }
+
+    private void schedule() {
+        thread.scheduleWithFixedDelay(this::keep, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Keeps a copy in a directory that was left out at the start, too. */
+    void add(StoreDirectory directory) {
+        others.add(directory);
+        if (others.size() == 1 && !thread.isShutdown()) {
+            schedule();
+        }
     }
 
     private void keep() {

@@ -4,9 +4,12 @@ import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
 import java.io.File;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -113,24 +116,45 @@ public final class ServerCommand implements Callable<Integer> {
         return DONE;
     }
 
-    /** When the directory whose metadata are in use fails, the store is started again with those of another one: a pause of seconds. */
+    /** When the directory whose metadata are in use fails or hangs, the store is started again with those of another one: a pause of seconds. */
     private static void goOnWithoutFailedMetadata(
             CofferServer first, Map<String, String> environment, StopSignal signal)
             throws StartException, InterruptedException {
         CofferServer server = first;
+        List<HungDirectory> hung = new ArrayList<>();
         while (true) {
             Thread.sleep(METADATA_LOOKS);
-            if (server.canGoOnElsewhere()) {
+            for (HungDirectory directory : List.copyOf(hung)) {
+                if (directory.isClosed()) {
+                    hung.remove(directory);
+                    server.takeBack(directory.directory());
+                }
+            }
+            Optional<HungDirectory> left = closeIfHung(server);
+            if (left.isPresent()) {
+                hung.add(left.get());
+            } else if (server.canGoOnElsewhere()) {
                 LOG.error("the metadata in use have failed: starting again with another directory");
                 Thread closing =
                         Thread.ofPlatform().daemon().name("close-failed").start(server::close);
                 if (!closing.join(CLOSE_PATIENCE)) {
                     throw new StartException("the disk of the metadata doesn't answer: start again");
                 }
-                server = server.startElsewhere(environment);
-                signal.ends(server::close);
-                LOG.warn("the store goes on");
+            } else {
+                continue;
             }
+            server = server.startElsewhere(environment, hung);
+            signal.ends(server::close);
+            LOG.warn("the store goes on");
+        }
+    }
+
+    private static Optional<HungDirectory> closeIfHung(CofferServer server)
+            throws StartException, InterruptedException {
+        try {
+            return server.closeIfHung();
+        } catch (IOException e) {
+            throw new StartException("can't leave the metadata whose disk does not answer: " + e.getMessage(), e);
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,7 +54,7 @@ final class StoreDirectories {
             Map<FileSystem, StoreDirectory> holders,
             @Nullable ClusterId cluster,
             @Nullable CopyChoice choice) {
-        this.all = all;
+        this.all = new CopyOnWriteArrayList<>(all);
         this.halfFounded = halfFounded;
         this.holders = holders;
         this.cluster = cluster;
@@ -179,6 +180,11 @@ final class StoreDirectories {
 
     List<StoreDirectory> all() {
         return all;
+    }
+
+    /** Adds a directory that was left out at the start. Lists from {@link #all} show it too. */
+    void add(StoreDirectory directory) {
+        all.add(directory);
     }
 
     /** The directory whose metadata are used, or will be. */

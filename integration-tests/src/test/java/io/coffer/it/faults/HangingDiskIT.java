@@ -11,6 +11,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -75,29 +76,56 @@ class HangingDiskIT {
     }
 
     @Test
-    void theStoreSaysSoWhenTheDiskOfTheMetadataInUseHangs() throws Exception {
-        try (LoopFileSystem files = LoopFileSystem.make(LoopFileSystem.Kind.EXT4, temp, MEBIBYTES);
-                StoreProcess store = StoreProcess.start(
-                        List.of(files.root().resolve("hangs"), temp.resolve("one"), temp.resolve("two")));
-                S3Client s3 = client(store.s3())) {
-            s3.createBucket(request -> request.bucket(BUCKET));
-            put(s3, 1);
-            CompletableFuture<Void> waiting;
-            try (AutoCloseable frozen = files.freeze()) {
-                waiting = CompletableFuture.runAsync(() -> put(s3, 0), Thread.ofPlatform()::start);
-                Awaitility.await()
-                        .atMost(SOON)
-                        .until(() -> get(store, "/readyz").statusCode() == 503);
-                assertThat(get(store, "/readyz").body()).contains("waits for its disk, which does not answer");
-                assertThat(get(store, "/metrics").body()).containsPattern("coffer_raft_log_stalled_seconds\\S* [1-9]");
-                requireThere(s3, 1);
+    void theStoreGoesOnElsewhereWhenTheDiskOfTheMetadataInUseHangs() throws Exception {
+        try (LoopFileSystem files = LoopFileSystem.make(LoopFileSystem.Kind.EXT4, temp, MEBIBYTES)) {
+            Path hangs = files.root().resolve("hangs");
+            try (StoreProcess store = StoreProcess.start(List.of(hangs, temp.resolve("one"), temp.resolve("two")));
+                    S3Client s3 = client(store.s3())) {
+                s3.createBucket(request -> request.bucket(BUCKET));
+                put(s3, 1);
+                try (AutoCloseable frozen = files.freeze()) {
+                    CompletableFuture<Void> waiting =
+                            CompletableFuture.runAsync(() -> put(s3, 0), Thread.ofPlatform()::start);
+                    Awaitility.await()
+                            .atMost(SOON)
+                            .until(() -> get(store, "/readyz").statusCode() == 503);
+                    assertThat(get(store, "/readyz").body()).contains("waits for its disk, which does not answer");
+                    assertThat(get(store, "/metrics").body())
+                            .containsPattern("coffer_raft_log_stalled_seconds\\S* [1-9]");
+                    requireThere(s3, 1);
+
+                    awaitOutput(store, "the store goes on");
+                    waiting.exceptionally(refused -> null).join();
+                    assertThat(get(store, "/readyz").statusCode()).isEqualTo(200);
+                    assertThat(completeCopies(temp.resolve("one"))).isEqualTo(2);
+                    requireThere(s3, 1);
+                    IntStream.range(2, 6).forEach(number -> put(s3, number));
+                }
+                Awaitility.await().atMost(SOON).until(() -> completeCopies(temp.resolve("one")) == 3);
+                Awaitility.await().atMost(SOON).until(() -> healthyDisks(store) == 3);
+                put(s3, 6);
+                assertThat(store.stop()).isZero();
             }
-            waiting.exceptionally(refused -> null).join();
-            Awaitility.await().atMost(SOON).until(() -> get(store, "/readyz").statusCode() == 200);
-            put(s3, 2);
-            requireThere(s3, 2);
-            assertThat(store.stop()).isZero();
+            // Without the other copies, the metadata can only come from the directory that had hung.
+            Files.move(temp.resolve("one/meta"), temp.resolve("meta-of-one"));
+            Files.move(temp.resolve("two/meta"), temp.resolve("meta-of-two"));
+            try (StoreProcess store = StoreProcess.start(List.of(hangs, temp.resolve("one"), temp.resolve("two")));
+                    S3Client s3 = client(store.s3())) {
+                IntStream.range(1, 7).forEach(number -> requireThere(s3, number));
+            }
         }
+    }
+
+    /** The number of directories that have all metadata, according to the record in one of them. */
+    private static int completeCopies(Path directory) throws IOException {
+        String members = Files.readAllLines(directory.resolve("meta/copies")).getLast();
+        return (int) members.chars().filter(letter -> letter == ' ').count();
+    }
+
+    private static void awaitOutput(StoreProcess store, String text) {
+        Awaitility.await()
+                .atMost(SOON)
+                .untilAsserted(() -> assertThat(store.output()).contains(text));
     }
 
     private static long healthyDisks(StoreProcess store) throws IOException, InterruptedException {

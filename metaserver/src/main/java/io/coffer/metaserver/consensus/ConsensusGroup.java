@@ -175,9 +175,18 @@ public final class ConsensusGroup implements Proposer {
         }
     }
 
-    /** Reads the copies in other directories. When this returns, a damaged one does not count as complete any more. */
-    public void scrubCopies(ScrubPace pace) throws InterruptedException {
-        copies.scrub(machine.integrity().check(), self, pace);
+    /** Reads the copies in other directories. A damaged one does not count as complete afterwards. Returns false if one hangs on reads. */
+    public boolean scrubCopies(ScrubPace pace) throws InterruptedException {
+        return copies.scrub(machine.integrity().check(), self, pace);
+    }
+
+    /** For how long the log's disk has not answered; 0 once the group has stopped. */
+    int stalledSeconds() {
+        return failure().isPresent() ? 0 : logWatch.stalledSeconds();
+    }
+
+    boolean copiesAnswer() {
+        return copies.answer();
     }
 
     /** The last entry applied here. */

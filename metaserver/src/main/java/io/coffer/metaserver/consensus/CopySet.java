@@ -43,6 +43,8 @@ public final class CopySet implements Closeable {
     /** Whether the groups are open, and the other directories know who is a member now. */
     private boolean begun;
 
+    private volatile boolean abandoned;
+
     /** What a directory is for the metadata. */
     public enum Role {
         /** In use. */
@@ -157,6 +159,7 @@ public final class CopySet implements Closeable {
             }
         }
         synchronized (this) {
+            requireInUse();
             if (others.stream().anyMatch(other -> other.member)) {
                 // Ratis would find no leader with these damaged, and not say why.
                 FileSystem group = live.files.subdirectory(pathOf(name));
@@ -264,6 +267,7 @@ public final class CopySet implements Closeable {
 
     /** Writes the next generation to all its members, the live one first. */
     private void write() throws IOException {
+        requireInUse();
         generation++;
         try {
             record(live).write(live.files);
@@ -292,6 +296,7 @@ public final class CopySet implements Closeable {
      * @param claim makes the directory this server's, once it is known to lack everything
      */
     public void keepIn(FileSystem directory, Claim claim) throws IOException {
+        requireInUse();
         String path = CopyChoice.pathOf(directory);
         CopyDirectory known = known(path);
         // Asked without the lock: its disk may hang.
@@ -322,6 +327,7 @@ public final class CopySet implements Closeable {
         try {
             CopyRecord record;
             synchronized (this) {
+                requireInUse();
                 if (!live.isThere()) {
                     write();
                 }
@@ -329,13 +335,14 @@ public final class CopySet implements Closeable {
             }
             added.write(record, false);
             claim.write(directory);
+            synchronized (this) {
+                requireInUse();
+                others.add(added);
+                fill(added);
+            }
         } catch (IOException | RuntimeException e) {
             added.lock.close();
             throw e;
-        }
-        synchronized (this) {
-            others.add(added);
-            fill(added);
         }
     }
 
@@ -511,6 +518,44 @@ public final class CopySet implements Closeable {
                     other.path(), other.member ? Role.COPY : Role.BEHIND, other.member ? "" : other.problem));
         }
         return all;
+    }
+
+    /**
+     * Gives the live directory up for good, if another one has everything: no further entry is applied, and no further record is written. It takes
+     * the lock of the set, so no record is on its way to the live disk either, where it could later contradict those of the next set.
+     *
+     * @return whether the other directories are unlocked and no thread writes to them. If not, call it again later
+     */
+    boolean abandon() throws IOException {
+        List<CopyDirectory> all;
+        synchronized (this) {
+            if (!abandoned && others.stream().noneMatch(other -> other.member)) {
+                return false;
+            }
+            abandoned = true;
+            groups.values().forEach(GroupCopies::abandon);
+            all = List.copyOf(others);
+        }
+        if (!all.stream().allMatch(CopySet::ended)) {
+            return false;
+        }
+        synchronized (this) {
+            others.clear();
+        }
+        for (CopyDirectory other : all) {
+            other.lock.close();
+        }
+        return true;
+    }
+
+    boolean isAbandoned() {
+        return abandoned;
+    }
+
+    private void requireInUse() throws IOException {
+        if (abandoned) {
+            throw new IOException("the metadata in " + live.path() + " are no longer in use");
+        }
     }
 
     /** Ends the copies; call when the groups are closed, so that they have everything. */

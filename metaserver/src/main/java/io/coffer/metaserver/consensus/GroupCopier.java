@@ -55,6 +55,7 @@ final class GroupCopier implements Retention.Member {
     private final Owner owner;
     private final ReentrantLock copyingCheckpoint = new ReentrantLock();
     private final Thread thread;
+    private final CopyScrub scrub = new CopyScrub(this);
 
     /** What is there already, and complete; used by the thread alone once it runs. */
     private @Nullable LogCopy resumed;
@@ -282,6 +283,15 @@ final class GroupCopier implements Retention.Member {
     /** Whether it has everything, and goes on. */
     boolean isFollowing() {
         return isWaitedFor() && !closing;
+    }
+
+    /** Whether a call to its disk is overdue while it is not waited for, or during a scrub. */
+    boolean hangs() {
+        return scrub.hangs() || (has != NOTHING_NEEDED && silence().compareTo(Limits.COPY_PATIENCE) > 0);
+    }
+
+    CopyScrub scrub() {
+        return scrub;
     }
 
     FileSystem target() {

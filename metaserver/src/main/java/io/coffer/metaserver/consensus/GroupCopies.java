@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The copies of one group in other directories; most stores have none. Thread-safe. */
 final class GroupCopies {
     private final List<GroupCopier> copiers = new CopyOnWriteArrayList<>();
+    private volatile boolean abandoned;
 
     // Guarded by this.
     private @Nullable RaftLog log;
@@ -59,13 +60,29 @@ final class GroupCopies {
         for (GroupCopier copier : copiers) {
             copier.awaitStored(index);
         }
+        if (abandoned) {
+            throw new IOException("the metadata in this directory are no longer in use");
+        }
     }
 
-    /** Verifies the copies that count as complete. When this returns, a damaged one does not count any more. */
-    void scrub(StateCheck check, RaftPeerId self, ScrubPace pace) throws InterruptedException {
+    /** Whether no copy hangs, and those that count have stored even the entries that the live disk has not synced. */
+    boolean answer() {
+        return copiers.stream().allMatch(copier -> copier.hasEverything() && !copier.hangs());
+    }
+
+    /** Ends the copies. No entry is applied from now on. */
+    void abandon() {
+        abandoned = true;
+        copiers.forEach(GroupCopier::end);
+    }
+
+    /** Verifies the copies that count as complete. A damaged one does not count afterwards. Returns false if one of them hangs on reads. */
+    boolean scrub(StateCheck check, RaftPeerId self, ScrubPace pace) throws InterruptedException {
+        boolean answered = true;
         for (GroupCopier copier : copiers) {
-            CopyScrub.run(copier, check, self, pace);
+            answered &= copier.scrub().run(check, self, pace);
         }
+        return answered;
     }
 
     void checkpointTaken() {

@@ -42,6 +42,9 @@ final class Limits {
     /** A log that has stalled for this long is on a disk that hangs. */
     static final int HUNG_LOG_SECONDS = 10;
 
+    /** After this time a server with copies goes on in another directory. A disk with chunks counts as failed at the same time. */
+    static final int ABANDONED_LOG_SECONDS = 30;
+
     /** How often a group that stopped on a full disk looks whether there is room again. */
     static final Duration ROOM_CHECKS = Duration.ofSeconds(2);
 

@@ -59,11 +59,21 @@ public final class MetadataScrubber implements Closeable {
         }
     }
 
+    /** Reads the copies in other directories without a pause. Returns false if one of them hangs on reads. */
+    public boolean scrubCopies() throws InterruptedException {
+        for (ConsensusGroup group : raft.groups()) {
+            if (!group.scrubCopies(ScrubPace.UNLIMITED)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Makes one pass. Returns whether it was complete, and the metadata in use were intact. */
     public boolean scrub(ScrubPace pace) throws InterruptedIOException, InterruptedException {
         boolean intact = true;
         for (ConsensusGroup group : raft.groups()) {
-            group.scrubCopies(counted(pace));
+            intact &= group.scrubCopies(counted(pace));
             intact &= scrub(group, pace);
         }
         return intact;

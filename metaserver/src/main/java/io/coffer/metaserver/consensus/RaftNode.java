@@ -10,6 +10,7 @@ import io.coffer.common.rpc.ClusterTls;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -484,8 +485,44 @@ public final class RaftNode implements Closeable {
         }
     }
 
+    /**
+     * Gives the live directory up if its disk has hung for long and another directory has everything. This node applies no entry from then on.
+     *
+     * @return whether another node can be started in the other directories now
+     */
+    public boolean abandonHungDisk() throws IOException {
+        return copies != null && (copies.isAbandoned() || hangsAlone()) && copies.abandon();
+    }
+
+    private boolean hangsAlone() {
+        return groups().stream().anyMatch(group -> group.stalledSeconds() >= Limits.ABANDONED_LOG_SECONDS)
+                && groups().stream().allMatch(ConsensusGroup::copiesAnswer);
+    }
+
+    /** Ratis stops waiting for the writer of a log after seconds. That thread must not outlive the lock on the directory. */
+    private void stopWhenTheDiskAnswers() throws InterruptedIOException {
+        try {
+            while (groups().stream().anyMatch(group -> group.stalledSeconds() > 0)) {
+                Thread.sleep(LogWatch.TICK);
+            }
+            // A group that has failed meanwhile is stopped under this lock too.
+            synchronized (this) {
+                for (ConsensusGroup group : groups()) {
+                    group.stop();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+
+    /** After {@link #abandonHungDisk}, this returns only when the disk has answered. */
     @Override
     public void close() throws IOException {
+        if (copies != null && copies.isAbandoned()) {
+            stopWhenTheDiskAnswers();
+        }
         closing.countDown();
         checkpoints.close();
         server.close();

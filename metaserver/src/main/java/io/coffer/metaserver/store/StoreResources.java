@@ -3,7 +3,9 @@ package io.coffer.metaserver.store;
 import java.util.Properties;
 import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.Env;
 import org.rocksdb.LRUCache;
+import org.rocksdb.Priority;
 import org.rocksdb.RocksDB;
 
 /**
@@ -50,6 +52,13 @@ public final class StoreResources implements AutoCloseable {
             throw new IllegalStateException("this RocksDB has no cache of blobs");
         }
         return options;
+    }
+
+    /** All databases of a process share RocksDB's background threads. This replaces those that stores on a disk that hangs may keep. */
+    public static void replaceBackgroundThreads(int stores) {
+        Env shared = Env.getDefault();
+        shared.incBackgroundThreadsIfNeeded(shared.getBackgroundThreads(Priority.HIGH) + stores, Priority.HIGH);
+        shared.incBackgroundThreadsIfNeeded(shared.getBackgroundThreads(Priority.LOW) + stores, Priority.LOW);
     }
 
     /** Options with the cache of bodies, to be copied. */

@@ -370,6 +370,52 @@ final class CopySetTest {
         }
     }
 
+    @Test
+    void anAbandonedDirectoryAcknowledgesNothingAndIsNotBelievedAgain() throws Exception {
+        try (Running old = start(List.of("a", "b"))) {
+            old.awaitCopies(1);
+            ConsensusGroup group = old.group();
+            put(group, "a", "one");
+            assertThat(old.node().abandonHungDisk()).as("a disk that answers").isFalse();
+            assertThat(old.copies().abandon()).isTrue();
+            try (Running next = start(List.of("b"))) {
+                put(next.group(), "a", "two");
+            }
+            assertThat(propose(group, "a", "late")).failsWithin(PATIENCE);
+            assertThat(group.failure()).isPresent();
+            assertThatThrownBy(() -> old.copies().keepIn(directory("b"), claimed -> {}))
+                    .hasMessageContaining("no longer in use");
+        }
+        try (Running store = start(List.of("a", "b"))) {
+            assertThat(store.copies().live()).isSameAs(directory("b"));
+            assertThat(get(store.group(), "a")).isEqualTo("two");
+        }
+    }
+
+    @Test
+    void theScrubGoesOnWhenACopyHangsOnReads() throws Exception {
+        CountDownLatch answers = new CountDownLatch(1);
+        try (Running store = start(List.of("a", "b"));
+                MetadataScrubber scrubber = new MetadataScrubber(store.node())) {
+            store.awaitCopies(1);
+            put(store.group(), "a", "one");
+            String hung = GroupNames.nameOf(CLUSTER, DATA).toString();
+            directory("b")
+                    .inject(
+                            attempt -> attempt.is(Attempt.Operation.READ)
+                                    && attempt.path().contains(hung),
+                            new Fault.Before(() -> awaitUninterruptibly(answers)));
+            await().atMost(PATIENCE).until(() -> !scrubber.scrub(ScrubPace.UNLIMITED));
+            long read = scrubber.scrubbedBytes();
+            assertThat(scrubber.scrub(ScrubPace.UNLIMITED)).isFalse();
+            assertThat(scrubber.scrubbedBytes()).isGreaterThan(read);
+            answers.countDown();
+            await().atMost(PATIENCE).until(() -> scrubber.scrub(ScrubPace.UNLIMITED));
+        } finally {
+            answers.countDown();
+        }
+    }
+
     private static void awaitUninterruptibly(CountDownLatch latch) {
         try {
             latch.await();
