@@ -30,7 +30,6 @@ import picocli.CommandLine;
 
 /** Backups and restores of clusters that change in between. All nodes run in this JVM. */
 @Tag(Suite.UPGRADE)
-@Tag(Suite.CI)
 final class ClusterBackupTest {
     private static final int OBJECTS = 12;
     private static final ConditionFactory SOON = Awaitility.await()
