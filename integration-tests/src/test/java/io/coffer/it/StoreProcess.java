@@ -27,7 +27,9 @@ public final class StoreProcess implements AutoCloseable {
     public static final String ACCESS_KEY = "ROOTKEYFORTESTS";
     public static final String SECRET_KEY = "root-secret-for-tests-0123456789";
 
-    private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
+    /** The first start of a checkout includes its build. */
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(10);
+
     private static final Pattern READY = Pattern.compile("ready\\b.*?(https?://\\S+).*?(https?://\\S+).*");
 
     private final Process process;

@@ -1,5 +1,7 @@
 package io.coffer.deploy.node;
 
+import java.util.concurrent.ThreadLocalRandom;
+import java.net.BindException;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.time.WallClock;
 import io.coffer.common.unit.DataSize;
@@ -290,12 +292,16 @@ final class SmallCluster implements AutoCloseable {
                 URI.create("http://" + metaserverAdmin), ACCESS_KEY, SECRET_KEY, Optional.empty(), () -> clock.now());
     }
 
+    /** A port below the ephemeral range, so that no outgoing connection takes it before its server starts. */
     private HostPort free() throws IOException {
         while (true) {
-            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                if (taken.add(socket.getLocalPort())) {
-                    return new HostPort("127.0.0.1", socket.getLocalPort());
+            int port = ThreadLocalRandom.current().nextInt(10_000, 32_000);
+            try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                if (taken.add(port)) {
+                    return new HostPort("127.0.0.1", port);
                 }
+            } catch (BindException inUse) {
+                // The next round tries another one.
             }
         }
     }
