@@ -5,6 +5,7 @@ import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
+import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.BufferPool;
@@ -51,6 +52,7 @@ import io.coffer.metaserver.background.ClusterBackground;
 import io.coffer.metaserver.command.BatchLimits;
 import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.Peer;
+import io.coffer.metaserver.consensus.StoredGroups;
 import io.coffer.metaserver.rpc.CallerRights;
 import io.coffer.metaserver.rpc.CertificatesService;
 import io.coffer.metaserver.rpc.JoinService;
@@ -306,18 +308,23 @@ final class MetaserverProcess implements RoleProcess {
         return root.made() ? Optional.of(root) : Optional.empty();
     }
 
-    /** Whether this is the start that founds the cluster, or the end of such a one that was interrupted. */
-    private boolean founds(JoinedNode node, FileSystem metadata, SecureRandom random) throws IOException {
-        if (!config.initialize()) {
-            return false;
+    /**
+     * Whether a start with {@code initialize: true} may found the cluster or finish an interrupted founding. Once the cluster exists, a server
+     * without entries of the system group must wait for the others: it has lost them, or it has joined and has not received any yet.
+     */
+    static boolean mayFound(FirstMetaserver foundation, FileSystem metadata, ClusterId cluster) throws IOException {
+        if (!foundation.isFinished()) {
+            return true;
         }
-        boolean lost = foundation(node.keys(), node.clock(), random).isFinished()
-                && MetaServerIdentity.read(metadata).isEmpty();
-        if (lost) {
-            // Founding again would be a second beginning of the same cluster.
+        try {
+            if (StoredGroups.lastEntries(metadata, cluster).getOrDefault(GroupId.SYSTEM, -1L) >= 0) {
+                return true;
+            }
             LOG.warn("the metadata of this server are gone; it waits for the other metaservers to fill it again");
+        } catch (IOException e) {
+            LOG.warn("can't read the logs of this server's groups: {}", e.getMessage());
         }
-        return !lost;
+        return false;
     }
 
     private MetaServer open(JoinedNode node, String raft, SecureRandom random) throws IOException {
@@ -330,7 +337,11 @@ final class MetaserverProcess implements RoleProcess {
                         identity,
                         Optional.of(config.raft().address().toString()),
                         Optional.of(node.tls()),
-                        founds(node, metadata, random)
+                        config.initialize()
+                                        && mayFound(
+                                                foundation(node.keys(), node.clock(), random),
+                                                metadata,
+                                                identity.cluster())
                                 ? List.of(new GroupSpec(GroupId.SYSTEM, List.of(self)))
                                 : List.of(),
                         config.recovery().raft(),

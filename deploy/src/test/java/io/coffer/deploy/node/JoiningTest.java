@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.Node;
+import io.coffer.common.id.ClusterId;
+import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.Invitation;
 import io.coffer.common.rpc.JoinClient;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
+import io.coffer.metaserver.MetaServerIdentity;
+import io.coffer.metaserver.admission.FirstMetaserver;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -57,6 +62,25 @@ final class JoiningTest {
             cluster.stopLast();
             cluster.startMetaserver("third", token, true);
         }
+    }
+
+    /** A second system group of the same cluster would accept writes, and lose them when the others reach it. */
+    @Test
+    void aJoinedMetaserverWithoutEntriesDoesNotFoundItsClusterAgain(@TempDir Path directory) throws Exception {
+        try (SmallCluster cluster = new SmallCluster(directory)) {
+            cluster.startMetaserver("second", cluster.token("metaserver"), false);
+        }
+        FileSystem keys = RealFileSystem.at(directory.resolve("second/keys"));
+        FileSystem metadata = RealFileSystem.at(directory.resolve("second/meta"));
+        ClusterId id = NodeIdentity.load(keys).orElseThrow().cluster();
+        metadata.deleteRecursively("raft");
+
+        assertThat(MetaServerIdentity.read(metadata)).isPresent();
+        assertThat(MetaserverProcess.mayFound(
+                        new FirstMetaserver(keys, CertificateAuthority.NODE_LIFE, WallClock.SYSTEM, new SecureRandom()),
+                        metadata,
+                        id))
+                .isFalse();
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.coffer.deploy.node;
 
-import java.util.concurrent.ThreadLocalRandom;
-import java.net.BindException;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.time.WallClock;
 import io.coffer.common.unit.DataSize;
@@ -14,6 +12,7 @@ import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.request.QueryParameters;
 import io.coffer.gateway.request.Request;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -30,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** A metaserver, a dataserver and a gateway, wired as their own processes would be, over the network, in this one. */
 final class SmallCluster implements AutoCloseable {
