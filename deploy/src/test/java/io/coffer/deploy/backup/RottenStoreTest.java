@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What an operator sees of a flipped bit in the metadata of a store of one process, and in its backups. */
+/** The visible effects of a flipped bit in the metadata of a store of one process, and in its backups. */
 final class RottenStoreTest {
     private static final String ACCESS_KEY = "AKIACOFFERTEST000000";
     private static final String SECRET_KEY = "a-secret-for-tests";

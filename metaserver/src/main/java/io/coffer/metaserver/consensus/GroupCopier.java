@@ -64,7 +64,7 @@ final class GroupCopier implements Retention.Member {
     private volatile @Nullable GroupIntegrity liveIntegrity;
     private volatile boolean closing;
 
-    /** What a scrub has found in the copy, until it is filled again. */
+    /** The damage that a scrub has found in the copy, until the copy is filled again. */
     private volatile @Nullable DamagedFileException damage;
 
     /** Why it has ended by itself. */
