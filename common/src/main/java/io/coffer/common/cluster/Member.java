@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param previous the disk that had the slot before and keeps its chunks until this one is current: another place to read them from,
  *     under the same index; null when there is none, and always for a current member
  * @param previousComplete whether every write that the slot ever acknowledged is on one of the two
- * @param missedWrites whether such a pair of disks may still lack extents, because they were acknowledged without this slot; recorded from
- *     cluster version 6 on
+ * @param missedWrites whether such a pair of disks may still lack extents, because they were acknowledged without this slot or because one
+ *     of the disks has restarted, perhaps from an image; recorded from cluster version 6 on
  */
 public record Member(
         NodeId node,
@@ -70,7 +70,7 @@ public record Member(
         return new Member(node, disk, millis, previous, previousComplete, missedWrites);
     }
 
-    /** The same member after an extent was acknowledged without its slot; unchanged unless it is moving. */
+    /** The same member after its slot may have missed an extent; unchanged unless it is moving. */
     public Member withMissedWrites() {
         return new Member(node, disk, behindSinceMillis, previous, previousComplete, true);
     }

@@ -51,7 +51,8 @@ public record RepairStatus(
         for (Member member : volume.members()) {
             if (isWhole(map, member)) {
                 whole++;
-            } else if (answers(map, member.place()) && member.behindSinceMillis() > Member.BEHIND_AT_ANY_AGE) {
+            } else if (answers(map, member.place())
+                    && (member.behindSinceMillis() > Member.BEHIND_AT_ANY_AGE || hasBothDisks(map, member))) {
                 intact++;
             }
         }
@@ -70,12 +71,14 @@ public record RepairStatus(
 
     /** Whether everything of a slot can be read now: from its member, or with the disk before it while the two have every extent. */
     private static boolean isWhole(ClusterMap map, Member member) {
-        if (!answers(map, member.place())) {
-            return false;
-        }
+        return answers(map, member.place())
+                && (member.isCurrent() || hasBothDisks(map, member) && !member.missedWrites());
+    }
+
+    /** Whether a moving member can still read the chunks that its slot acknowledged before the move. */
+    private static boolean hasBothDisks(ClusterMap map, Member member) {
         Member.Place previous = member.previous();
-        return member.isCurrent()
-                || previous != null && member.previousComplete() && !member.missedWrites() && answers(map, previous);
+        return previous != null && member.previousComplete() && answers(map, previous);
     }
 
     /** Whether a disk is there, as far as the map says. */

@@ -93,6 +93,14 @@ class RepairStatusTest {
         assertThat(status()).isEqualTo(new RepairStatus(2, 0, 0, 1, 1, 5, 3));
     }
 
+    @Test
+    void aMovingMemberThatHasRestartedCountsLikeOtherRestartedMembers() {
+        Member target = up();
+        Member moving = new Member(target.node(), target.disk(), 1, up().place(), true).withMissedWrites();
+        volume(moving, restarted(), in(Node.State.DOWN));
+        assertThat(status()).isEqualTo(new RepairStatus(1, 0, 0, 1, 0, 2, 0));
+    }
+
     private Member restarted() {
         return up().behindSince(5000);
     }

@@ -37,7 +37,9 @@ final class RepairSim {
     /** Five for each policy. */
     private static final int SEEDS = 45;
 
-    private static final long[] ONCE_FAILED = {1798319176601000037L, 1798320427218000033L, 1798321350747000282L};
+    private static final long[] ONCE_FAILED = {
+        1798319176601000037L, 1798320427218000033L, 1798321350747000282L, 1798321761569000103L
+    };
 
     /** Seeds from 0 on, one of which shows what is missing. */
     private static final int RUNS_TO_FAIL = 40;

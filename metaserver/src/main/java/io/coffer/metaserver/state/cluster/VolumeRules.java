@@ -146,7 +146,10 @@ public final class VolumeRules {
         }
     }
 
-    /** A disk has started: its members may miss chunks of extents born since then. */
+    /**
+     * A disk has started: its members may miss chunks of extents born since then. So may a moving member that has this disk as its previous
+     * place.
+     */
     static void markBehind(Transaction tx, DiskId disk, long sinceMillis) {
         for (Volume volume : tx.all(ClusterRows.VOLUMES, Keys.letter('v'))) {
             Volume now = volume;
@@ -155,12 +158,13 @@ public final class VolumeRules {
                 boolean isMember = member.disk().equals(disk);
                 boolean isPrevious =
                         member.previous() != null && member.previous().disk().equals(disk);
-                if (sinceMillis == Member.BEHIND_FROM_THE_START && (isMember || isPrevious)) {
-                    now = put(tx, now, index, member.withPreviousIncomplete());
+                if (!isMember && !isPrevious) {
+                    continue;
                 }
-                if (isMember || isPrevious) {
-                    countSetback(tx, volume.id(), index);
-                }
+                now = sinceMillis == Member.BEHIND_FROM_THE_START
+                        ? put(tx, now, index, member.withPreviousIncomplete())
+                        : markMissedWrites(tx, now, index);
+                countSetback(tx, volume.id(), index);
                 if (isMember) {
                     now = markBehind(tx, now, index, sinceMillis);
                 }
@@ -186,14 +190,16 @@ public final class VolumeRules {
                 }
                 Volume marked = markBehind(
                         tx, volume, missed.index(), Math.max(Member.BEHIND_FROM_THE_START, missed.bornMillis()));
-                Member member = marked.members().get(missed.index());
-                Member incomplete = withMissedWrites(tx, member);
-                if (!incomplete.equals(member)) {
-                    put(tx, marked, missed.index(), incomplete);
-                }
+                markMissedWrites(tx, marked, missed.index());
             }
         }
         return new BehindReply(List.copyOf(stale));
+    }
+
+    private static Volume markMissedWrites(Transaction tx, Volume volume, int index) {
+        Member member = volume.members().get(index);
+        Member marked = withMissedWrites(tx, member);
+        return marked.equals(member) ? volume : put(tx, volume, index, marked);
     }
 
     private static Volume markBehind(Transaction tx, Volume volume, int index, long sinceMillis) {

@@ -44,6 +44,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes, how far the members of volumes are, tokens and named values. */
 @NullMarked
@@ -411,6 +413,19 @@ class ClusterMapRulesTest {
         assertThat(first().members().get(1).missedWrites())
                 .as("it was behind before it moved")
                 .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void aMovingMemberMayHaveMissedWritesAfterAStartOfEitherDisk(int started) throws RefusedException {
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        group.tell(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), 1));
+        assertThat(first().members().getFirst().missedWrites()).isFalse();
+
+        group.tell(new RegisterDisk(disk(started), REPORTED));
+
+        assertThat(first().members().getFirst().previousComplete()).isTrue();
+        assertThat(first().members().getFirst().missedWrites()).isTrue();
     }
 
     @Test
