@@ -335,7 +335,8 @@ final class RepairRun implements AutoCloseable {
         for (SimulatedNode node : cluster.nodes) {
             cluster.collectOrphans();
             node.follow();
-            for (int i = 0; i < 5; i++) {
+            // A sweep takes one volume of one disk at a time, and all of them may have moved.
+            for (int i = 0; i < 5 + cluster.metadata.map().volumes().size() / 4; i++) {
                 node.sweep();
             }
         }
