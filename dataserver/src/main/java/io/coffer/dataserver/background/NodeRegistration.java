@@ -34,12 +34,16 @@ public final class NodeRegistration {
     }
 
     /**
-     * Lets the disks know the epochs that volumes have by now, so that a writer from before the node was away is refused. To be done before
-     * it serves; can be repeated when it failed. The disks then take no fence until {@link #run} has told the cluster how far they are.
+     * Learns the epochs that volumes have by now, so that a writer from before the node was away is refused. To be done before it serves; can
+     * be repeated when it failed. The disks then take no change until {@link #run} has told the cluster how far they are.
      */
     public void learnEpochs(NodeId node) throws MetadataUnavailableException, RefusedException, InterruptedException {
-        learnEpochs(group.map(), node);
-        own.refuseFences(true);
+        for (Volume volume : group.map().volumes().values()) {
+            if (volume.members().stream().anyMatch(member -> member.node().equals(node))) {
+                own.learnEpoch(volume.id(), volume.epoch());
+            }
+        }
+        own.refuseChanges(true);
     }
 
     /**
@@ -57,7 +61,7 @@ public final class NodeRegistration {
             add(node.id(), status);
         }
         DoubtfulMembers.report(group, own.doubts());
-        own.refuseFences(false);
+        own.refuseChanges(false);
         ClusterMap map = group.map();
         for (Disk known : map.disks().values().stream()
                 .sorted(Comparator.comparing(disk -> disk.id().value()))
@@ -69,7 +73,7 @@ public final class NodeRegistration {
                 group.tell(new ReportDisk(known.id(), Disk.State.FAILED, known.totalBytes(), known.freeBytes(), 0));
             }
         }
-        learnEpochs(map, node.id());
+        fence(map, node.id());
         return group.map();
     }
 
@@ -83,7 +87,7 @@ public final class NodeRegistration {
         return new Disk(status.disk(), node, status.path(), status.state(), status.totalBytes(), status.freeBytes());
     }
 
-    private void learnEpochs(ClusterMap map, NodeId node) {
+    private void fence(ClusterMap map, NodeId node) {
         for (Volume volume : map.volumes().values().stream()
                 .sorted(Comparator.comparing(Volume::id))
                 .toList()) {

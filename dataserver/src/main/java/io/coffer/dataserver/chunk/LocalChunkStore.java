@@ -42,7 +42,7 @@ public final class LocalChunkStore implements OwnChunks {
 
     private final CorruptionListener corruptions;
     private volatile Supplier<RepairReport> repair = () -> RepairReport.IDLE;
-    private volatile boolean refusesFences;
+    private volatile boolean refusesChanges;
     private final LongAdder clientBytes = new LongAdder();
 
     /** A store that has nothing repaired. */
@@ -62,10 +62,10 @@ public final class LocalChunkStore implements OwnChunks {
      * @param newest epochs of volumes, as the disk may have been away when they rose
      */
     public synchronized void add(ChunkDisk disk, Map<VolumeId, Long> newest) {
-        newest.forEach((volume, epoch) -> epochs.merge(volume, epoch, Math::max));
+        newest.forEach(this::learnEpoch);
         Map<DiskId, ChunkDisk> more = new LinkedHashMap<>(disks);
         more.put(disk.id(), disk);
-        disk.epochs().forEach((volume, epoch) -> epochs.merge(volume, epoch, Math::max));
+        disk.epochs().forEach(this::learnEpoch);
         disks = more;
     }
 
@@ -95,15 +95,26 @@ public final class LocalChunkStore implements OwnChunks {
         return disk;
     }
 
+    private ChunkDisk diskToChange(ChunkAddress chunk) throws ChunkException {
+        requireChangeable();
+        return diskOf(chunk);
+    }
+
+    private void requireChangeable() throws ChunkException {
+        if (refusesChanges) {
+            throw new ChunkException(ChunkError.UNAVAILABLE, "the node has not registered its disks yet");
+        }
+    }
+
     @Override
     public LocalChunkWriter create(ChunkDescriptor descriptor) throws ChunkException {
         count(descriptor.length());
-        return diskOf(descriptor.address()).create(descriptor);
+        return diskToChange(descriptor.address()).create(descriptor);
     }
 
     /** Like {@link #create}, but null if that would have to wait for the disk. */
     public @Nullable LocalChunkWriter tryCreate(ChunkDescriptor descriptor) throws ChunkException {
-        LocalChunkWriter writer = diskOf(descriptor.address()).tryCreate(descriptor);
+        LocalChunkWriter writer = diskToChange(descriptor.address()).tryCreate(descriptor);
         if (writer != null) {
             count(descriptor.length());
         }
@@ -139,7 +150,7 @@ public final class LocalChunkStore implements OwnChunks {
 
     @Override
     public LocalChunkWriter replace(ChunkDescriptor descriptor) throws ChunkException {
-        return diskOf(descriptor.address()).replace(descriptor);
+        return diskToChange(descriptor.address()).replace(descriptor);
     }
 
     @Override
@@ -170,7 +181,7 @@ public final class LocalChunkStore implements OwnChunks {
 
     @Override
     public boolean delete(ChunkAddress chunk) throws ChunkException {
-        return diskOf(chunk).delete(chunk);
+        return diskToChange(chunk).delete(chunk);
     }
 
     @Override
@@ -182,7 +193,7 @@ public final class LocalChunkStore implements OwnChunks {
         List<Deletion> outcomes = new ArrayList<>(chunks.size());
         for (ChunkAddress chunk : chunks) {
             try {
-                ChunkDisk.DeletionCommit deletion = diskOf(chunk).beginDelete(chunk);
+                ChunkDisk.DeletionCommit deletion = diskToChange(chunk).beginDelete(chunk);
                 begun.add(deletion);
                 outcomes.add(deletion == null ? Deletion.ABSENT : Deletion.DELETED);
             } catch (ChunkException e) {
@@ -236,9 +247,7 @@ public final class LocalChunkStore implements OwnChunks {
 
     @Override
     public void fence(DiskId disk, VolumeId volume, long epoch) throws ChunkException {
-        if (refusesFences) {
-            throw new ChunkException(ChunkError.UNAVAILABLE, "the node has not registered its disks yet");
-        }
+        requireChangeable();
         ChunkDisk fenced = disk(disk);
         long known = epochs.merge(volume, epoch, Math::max);
         if (known > epoch) {
@@ -248,8 +257,13 @@ public final class LocalChunkStore implements OwnChunks {
     }
 
     @Override
-    public void refuseFences(boolean refuse) {
-        refusesFences = refuse;
+    public void refuseChanges(boolean refuse) {
+        refusesChanges = refuse;
+    }
+
+    @Override
+    public void learnEpoch(VolumeId volume, long epoch) {
+        epochs.merge(volume, epoch, Math::max);
     }
 
     @Override

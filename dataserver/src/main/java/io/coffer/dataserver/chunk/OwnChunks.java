@@ -4,6 +4,7 @@ import io.coffer.common.chunk.ChunkDescriptor;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkWriter;
+import io.coffer.common.id.VolumeId;
 import java.util.List;
 
 /** This node's chunks, to be brought up to what the other nodes have. */
@@ -15,8 +16,12 @@ public interface OwnChunks extends ChunkStore {
     List<Doubt> doubts();
 
     /**
-     * Refuses fences, or takes them again. Every proof of another member begins with a fence, and no proof may rest on a disk that has started
-     * until the cluster map says what it may have lost.
+     * Refuses fences, writes and deletions, or takes them again. Every proof of another member begins with a fence, and no proof may rest on a
+     * disk that has started until the cluster map says what it may have lost. Each change also raises the disk's sequence, and an old image
+     * would then pass for the disk.
      */
-    void refuseFences(boolean refuse);
+    void refuseChanges(boolean refuse);
+
+    /** Refuses requests with an older epoch of the volume from now on. Unlike a fence, it writes nothing. */
+    void learnEpoch(VolumeId volume, long epoch);
 }

@@ -224,8 +224,13 @@ public final class InProcessChunkStore implements OwnChunks, AutoCloseable {
     }
 
     @Override
-    public void refuseFences(boolean refuse) {
-        store.refuseFences(refuse);
+    public void refuseChanges(boolean refuse) {
+        store.refuseChanges(refuse);
+    }
+
+    @Override
+    public void learnEpoch(VolumeId volume, long epoch) {
+        store.learnEpoch(volume, epoch);
     }
 
     @Override

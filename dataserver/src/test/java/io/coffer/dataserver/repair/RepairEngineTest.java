@@ -534,7 +534,7 @@ final class RepairEngineTest {
         RepairEngine engine = engine();
         engine.steps().getFirst().step(); // fences and lists
         there.store.delete(chunk(there, 1, 7)); // an old image
-        there.store.refuseFences(true);
+        there.store.refuseChanges(true);
         runUntil(engine, () -> engine.done().postponed() > 0 || !caughtUp().isEmpty());
         assertThat(caughtUp()).isEmpty();
     }

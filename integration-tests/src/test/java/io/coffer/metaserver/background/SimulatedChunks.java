@@ -173,7 +173,7 @@ final class SimulatedChunks implements OwnChunks {
     private final SimulatedNetwork network;
     private final RepairQueue repairs;
     private final Flaw flaw;
-    private boolean refusesFences;
+    private boolean refusesChanges;
 
     SimulatedChunks(
             List<Content> contents, SimulatedNode node, SimulatedNetwork network, RepairQueue repairs, Flaw flaw) {
@@ -222,6 +222,7 @@ final class SimulatedChunks implements OwnChunks {
     @Override
     public ChunkWriter create(ChunkDescriptor descriptor) throws ChunkException {
         Content disk = diskOf(descriptor.address());
+        requireAnswer(!refusesChanges);
         if (!disk.admit(descriptor.length())) {
             disk.refused.add(Key.of(descriptor.address()));
             network.tally.saw(Tally.Seen.WRITE_MET_FULL_DISK);
@@ -358,6 +359,7 @@ final class SimulatedChunks implements OwnChunks {
     @Override
     public boolean delete(ChunkAddress chunk) throws ChunkException {
         Content disk = diskOf(chunk);
+        requireAnswer(!refusesChanges);
         boolean existed = disk.chunks.remove(Key.of(chunk)) != null;
         disk.sequence += existed ? 1 : 0;
         return existed;
@@ -424,16 +426,19 @@ final class SimulatedChunks implements OwnChunks {
     }
 
     @Override
-    public void refuseFences(boolean refuse) {
-        refusesFences = refuse;
+    public void refuseChanges(boolean refuse) {
+        refusesChanges = refuse;
+    }
+
+    @Override
+    public void learnEpoch(VolumeId volume, long epoch) {
+        epochs.merge(volume, epoch, Math::max);
     }
 
     @Override
     public void fence(DiskId disk, VolumeId volume, long epoch) throws ChunkException {
         call();
-        if (refusesFences) {
-            throw NO_ANSWER;
-        }
+        requireAnswer(!refusesChanges);
         Content content = disk(disk);
         if (flaw == Flaw.NO_FENCES) {
             return;

@@ -16,6 +16,8 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
@@ -208,17 +210,30 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     }
 
     void collectOrphans() {
-        lead(orphans, orphans::run);
+        lead(orphans, mayConflict(orphans::run));
         // With so few chunks, what broken writes leave is often more than half of a disk.
         lead(
                 orphanNotes,
-                () -> orphanNotes.change(held -> {
+                mayConflict(() -> orphanNotes.change(held -> {
                     HeldOrphans allowed = held;
                     for (HeldOrphans.Item item : held.items()) {
                         allowed = allowed.allow(item.disk());
                     }
                     return allowed;
-                }));
+                })));
+    }
+
+    /** The collector and an operator change the same document, and the loser comes again. */
+    private static SimulatedNetwork.Attempt mayConflict(SimulatedNetwork.Attempt attempt) {
+        return () -> {
+            try {
+                attempt.run();
+            } catch (RefusedException e) {
+                if (e.refusal() != Refusal.STALE_EPOCH) {
+                    throw e;
+                }
+            }
+        };
     }
 
     /** Does what the leader makes of heartbeats. */

@@ -214,7 +214,8 @@ final class Replacements {
 
     /**
      * Members that are behind have most chunks, so they may be enough to fill a new disk. That is tried only if the gone disk can be remembered
-     * as the slot's previous place, because it may have chunks that turn out to be needed, or if the others are sure to be enough.
+     * as the slot's previous place, because it may have chunks that turn out to be needed, or if the others are sure to be enough. While
+     * no member is current, they get time to catch up first, unless one of them is stalled.
      */
     private boolean mayReplace(Volume volume, Member member) {
         int current = DiskChoice.liveCurrent(map, volume);
@@ -225,7 +226,9 @@ final class Replacements {
         if (member.previous() != null) {
             return mayMoveAgain(volume, member);
         }
-        return current >= 1 ? slotsWithSource(volume) >= needed : isUnprovable(volume);
+        boolean hasStalledSource =
+                volume.members().stream().anyMatch(other -> isStalled(volume, other) && isBehindWithoutLoss(other));
+        return current >= 1 || hasStalledSource ? slotsWithSource(volume) >= needed : isUnprovable(volume);
     }
 
     /** A slot whose member went during a move can still be read at its previous place. */

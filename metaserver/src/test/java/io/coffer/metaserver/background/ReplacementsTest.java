@@ -130,6 +130,19 @@ final class ReplacementsTest {
     }
 
     @Test
+    void aGoneMemberIsReplacedFromOneThatIsStalledInAMove() {
+        Topology topology = Topology.racks(4, 4, 1);
+        Volume volume = topology.volume(10, 20);
+        Member.Place previous = topology.member(30).place();
+        topology.change(volume.id(), 1, member -> new Member(member.node(), member.disk(), 1, previous, true));
+        topology.set(1, Node.State.LOST);
+        assertThat(plan(topology).moves()).as("it may still catch up").isEmpty();
+
+        topology.free(20, 0);
+        assertThat(onlyMove(topology)).containsExactly(40, 20);
+    }
+
+    @Test
     void theLastOfThreeCopiesGetsNewOnesAlthoughItIsBehindAfterARestart() {
         Topology topology = Topology.racks(5, 5, 1);
         Volume volume = topology.volume(10, 20, 30);
