@@ -78,6 +78,14 @@ public enum Refusal {
     /** The disk that holds the metadata is nearly full. */
     NO_SPACE;
 
+    /**
+     * Whether this refusal of a repeated command says nothing of the earlier attempts, because the rules have not seen the repeat or have
+     * forgotten those attempts. The command may then have been carried out, and its caller must undo nothing.
+     */
+    public boolean leavesEarlierAttemptsInDoubt() {
+        return this == NO_SPACE || this == REQUEST_TOO_OLD;
+    }
+
     /** The number of a refusal is fixed by values.proto; its name is the same there as here. */
     public static ValueMessages.Refusal toMessage(@Nullable Refusal refusal) {
         return refusal == null ? ValueMessages.Refusal.NO_REFUSAL : ValueMessages.Refusal.valueOf(refusal.name());

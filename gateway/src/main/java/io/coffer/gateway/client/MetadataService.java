@@ -310,8 +310,7 @@ public final class MetadataService {
                     // This gateway is about to end, and the client should try another one.
                     throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
                 }
-                if (inDoubt && e.refusal() == Refusal.NO_SPACE) {
-                    // This repeat never came to the rules: what became of the first attempt isn't known.
+                if (inDoubt && e.refusal().leavesEarlierAttemptsInDoubt()) {
                     throw Refusals.toS3(e);
                 }
                 // A bucket group reaches the cluster's version a moment after the system group.

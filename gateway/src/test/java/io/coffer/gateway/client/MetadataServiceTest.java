@@ -35,6 +35,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MetadataServiceTest {
 
@@ -160,16 +162,17 @@ class MetadataServiceTest {
         assertThat(requests()).hasSize(1);
     }
 
-    @Test
-    void aRepeatThatFindsNoSpaceLeavesTheFirstAttemptInDoubt() {
-        Interceptor full = Interceptor.failing(new RefusedException(Refusal.NO_SPACE));
-        client.intercept(full);
+    @ParameterizedTest
+    @CsvSource({"NO_SPACE, SLOW_DOWN", "REQUEST_TOO_OLD, SERVICE_UNAVAILABLE"})
+    void aRepeatThatIsRefusedBeforeTheRulesLeavesTheFirstAttemptInDoubt(Refusal refusal, RequestError told) {
+        Interceptor refusing = Interceptor.failing(new RefusedException(refusal));
+        client.intercept(refusing);
         assertThatThrownBy(() -> service.tell(new ClusterCommand.DeleteToken("k")))
                 .isInstanceOf(RefusedException.class);
-        client.intercept(Interceptor.unavailable().times(1).andThen(full));
+        client.intercept(Interceptor.unavailable().times(1).andThen(refusing));
         assertThatThrownBy(() -> service.tell(new ClusterCommand.DeleteToken("k")))
                 .isInstanceOfSatisfying(
-                        RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
+                        RequestException.class, e -> assertThat(e.error()).isEqualTo(told));
     }
 
     @Test

@@ -160,8 +160,7 @@ final class RemoteCall<R extends Reply> {
             try {
                 result.complete((R) MetadataCodec.decode(received.getOutcome()));
             } catch (RefusedException e) {
-                if (inDoubt && (e.refusal() == Refusal.NO_SPACE || e.refusal() == Refusal.REQUEST_TOO_OLD)) {
-                    // This attempt never came to the rules, or they have forgotten the one before.
+                if (inDoubt && e.refusal().leavesEarlierAttemptsInDoubt()) {
                     fail(target.address() + " refuses it (" + e.refusal()
                             + "), and what became of an earlier attempt isn't known");
                 } else {
