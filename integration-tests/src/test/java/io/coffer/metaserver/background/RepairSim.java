@@ -38,7 +38,13 @@ final class RepairSim {
     private static final int SEEDS = 45;
 
     private static final long[] ONCE_FAILED = {
-        1798319176601000037L, 1798320427218000033L, 1798321350747000282L, 1798321761569000103L
+        1798319176601000037L,
+        1798320427218000033L,
+        1798321350747000282L,
+        1798321761569000103L,
+        1798329744903001025L,
+        1798330190573000064L,
+        1798330240274000332L
     };
 
     /** Seeds from 0 on, one of which shows what is missing. */
