@@ -41,6 +41,13 @@ final class Obstacles {
             found.add("the remaining copies cannot prove that they missed no write without disk " + awaited
                     + ": bring the disks back, or call them lost with 'admin disk replace' and run 'admin verify'");
         }
+        String targets = names(volumesOf(map, unsettled.stream())
+                .flatMap(volume -> awaitedTargets(map, volume))
+                .map(member -> member.disk().toString()));
+        if (!targets.isEmpty()) {
+            found.add("members were moving to disk " + targets + ", which may have chunks that are needed:"
+                    + " bring the disks back, or call them lost with 'admin disk replace' and run 'admin verify'");
+        }
         withoutDisk(map, unsettled).ifPresent(found::add);
         String away = names(unsettled.stream()
                 .filter(member -> member.state() == State.AWAY)
@@ -80,6 +87,18 @@ final class Obstacles {
         return volume.members().stream()
                 .flatMap(member -> Stream.concat(Stream.of(member.place()), Stream.ofNullable(member.previous())))
                 .filter(place -> RepairStatus.isGone(map, place) && !map.isAbandoned(place));
+    }
+
+    /** The gone targets of moves that keep their slots, because too few members are current to rebuild the writes that they have taken. */
+    private static Stream<Member> awaitedTargets(ClusterMap map, Volume volume) {
+        long current = volume.members().stream()
+                .filter(member -> member.isCurrent() && !RepairStatus.isGone(map, member.place()))
+                .count();
+        return volume.members().stream()
+                .filter(member -> current < volume.scheme().readQuorum()
+                        && member.previous() != null
+                        && RepairStatus.isGone(map, member.place())
+                        && !map.isAbandoned(member.place()));
     }
 
     /** A previous place has chunks even if it is not known to be complete, as after a second move. */

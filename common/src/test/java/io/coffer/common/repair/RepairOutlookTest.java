@@ -96,6 +96,19 @@ class RepairOutlookTest {
     }
 
     @Test
+    void theGoneTargetOfAMoveIsNamedIfNoMemberCanStandInForIt() {
+        Member moving =
+                new Member(current(1).node(), current(1).disk(), 1, current(2).place(), true);
+        nodes.put(1, Node.State.LOST);
+        copies(current(0), moving);
+        assertThat(outlook().obstacles()).noneMatch(obstacle -> obstacle.startsWith("members were moving"));
+        copies(current(0).behindSince(5000), moving);
+        assertThat(outlook().obstacles())
+                .anyMatch(obstacle -> obstacle.startsWith(
+                        "members were moving to disk " + current(1).disk()));
+    }
+
+    @Test
     void theDiskThatACopyWaitsForAfterItsSecondMoveIsNamed() {
         copies(
                 current(0),

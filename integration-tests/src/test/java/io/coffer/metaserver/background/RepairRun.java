@@ -294,6 +294,10 @@ final class RepairRun implements AutoCloseable {
 
     private boolean repairUntil(Supplier<@Nullable String> obstacle, Runnable round) {
         String lack = until(obstacle, round);
+        if (lack != null && cluster.callTargetsLost()) {
+            network.tally.saw(Tally.Seen.WAITED_FOR_OPERATOR);
+            lack = until(obstacle, round);
+        }
         if (lack != null && invariants.hasUnprovableVolume()) {
             network.tally.saw(Tally.Seen.STAYED_BEHIND);
             return false;

@@ -4,6 +4,7 @@ import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
@@ -38,6 +39,7 @@ import io.coffer.metaserver.memory.LedGroups;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -271,6 +273,22 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
                 nodes.stream().flatMap(node -> node.statuses().stream()).toList(),
                 StandInBacklog.NONE.plus(metadata.ask(GroupId.ONLY_BUCKETS, new ListStandIns(null, 0))));
         return Redundancy.ofData(map, repair) == Redundancy.WHOLE;
+    }
+
+    /** Calls the disks lost that {@code repair status} names as the gone targets of moves. Returns whether there was one. */
+    boolean callTargetsLost() {
+        ClusterMap map = metadata.map();
+        List<Disk> named = RepairOutlook.of(map, List.of(), StandInBacklog.NONE).obstacles().stream()
+                .filter(obstacle -> obstacle.startsWith("members were moving"))
+                .flatMap(obstacle -> map.disks().values().stream()
+                        .filter(disk -> obstacle.contains(disk.id().toString())))
+                .sorted(Comparator.comparing(disk -> disk.id().value()))
+                .toList();
+        for (Disk disk : named) {
+            metadata.tell(
+                    new NodeCommand.RegisterDisk(new Disk(disk.id(), disk.node(), "", Disk.State.FAILED, 0, 0), 0));
+        }
+        return !named.isEmpty();
     }
 
     void drain(SimulatedNode node, boolean draining) {

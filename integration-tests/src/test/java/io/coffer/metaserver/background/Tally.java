@@ -24,6 +24,8 @@ final class Tally {
         MONTH_AWAY,
         /** A volume became whole only after the orphans were collected. This is rare, and need not happen. */
         WAITED_FOR_ORPHANS,
+        /** A volume became whole only after an operator had called the gone targets of its moves lost. This is rare, too. */
+        WAITED_FOR_OPERATOR,
         /** A run ended early with a volume whose members can't prove that they have everything. This is rare, too. */
         STAYED_BEHIND
     }

@@ -224,7 +224,7 @@ final class Replacements {
             return true;
         }
         if (member.previous() != null) {
-            return mayMoveAgain(volume, member);
+            return map.isAbandoned(member.place()) || mayMoveAgain(volume, member);
         }
         boolean hasStalledSource =
                 volume.members().stream().anyMatch(other -> isStalled(volume, other) && isBehindWithoutLoss(other));

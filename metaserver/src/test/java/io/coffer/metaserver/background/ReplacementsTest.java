@@ -97,6 +97,23 @@ final class ReplacementsTest {
     }
 
     @Test
+    void aGoneTargetOfAMoveThatMayBeNeededIsReplacedOnceAnOperatorCallsItLost() {
+        Topology topology = Topology.racks(6, 6, 1);
+        Volume volume = topology.volume("ec-2+1", 10, 20, 30);
+        for (int index = 1; index <= 2; index++) {
+            Member.Place previous = topology.member(30 + 10 * index).place();
+            topology.change(volume.id(), index, member -> new Member(member.node(), member.disk(), 1, previous, true));
+            topology.set(10 + 10 * index, Disk.State.FAILED);
+        }
+        assertThat(plan(topology)).isEqualTo(new Replacements.Plan(List.of(), 1));
+
+        topology.callLost(20);
+        assertThat(plan(topology).moves())
+                .singleElement()
+                .satisfies(move -> assertThat(move.indexes()).containsExactly(1));
+    }
+
+    @Test
     void aGoneTargetOfAMoveIsReplacedIfAnotherMovingMemberHasLostNothing() {
         Topology topology = Topology.racks(6, 6, 1);
         Volume volume = topology.volume("ec-2+1", 10, 20, 30);

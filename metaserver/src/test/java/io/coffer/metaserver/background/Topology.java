@@ -148,6 +148,11 @@ final class Topology {
         nodes.computeIfPresent(node, (number, before) -> before.withState(state));
     }
 
+    void callLost(int disk) {
+        disks.computeIfPresent(
+                disk, (number, before) -> new Disk(before.id(), before.node(), "", Disk.State.FAILED, 0, 0));
+    }
+
     void drain(int node) {
         nodes.computeIfPresent(node, (number, before) -> before.withDraining(true));
     }
