@@ -5,6 +5,7 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /**
  * Destroys data in a simulated cluster, as far as the policy promises to bear it: no volume gets more members that are lost, damaged or
@@ -66,6 +67,19 @@ final class Losses {
         }
     }
 
+    /** The disks that a volume has left and that still have chunks of it. A member that returns to one takes them over, with their damage. */
+    private List<SimulatedChunks.Content> formerDisks(Volume volume) {
+        return cluster.nodes.stream()
+                .flatMap(node -> node.disks.stream())
+                .filter(disk -> volume.members().stream()
+                        .flatMap(member ->
+                                Stream.concat(Stream.of(member.place()), Stream.ofNullable(member.previous())))
+                        .noneMatch(place -> place.disk().equals(disk.id)))
+                .filter(disk -> disk.chunks.keySet().stream()
+                        .anyMatch(key -> key.volume().equals(volume.id())))
+                .toList();
+    }
+
     /** After a restart of the survivors, too, enough must be left to meet every write quorum. Otherwise none of them ever counts as current. */
     private static int bearable(ProtectionScheme scheme) {
         return Math.min(scheme.losses(), scheme.writeQuorum() - 1);
@@ -87,6 +101,11 @@ final class Losses {
                 hit += isVictim ? 1 : 0;
                 impaired += isVictim || !member.isCurrent() || disk == null || disk.hasSuffered(volume.id()) ? 1 : 0;
                 isRebuilding |= !isVictim && member.previous() != null && before == null;
+            }
+            for (SimulatedChunks.Content disk : formerDisks(volume)) {
+                boolean isVictim = what == Tally.Seen.CHUNK_DAMAGED && victims.contains(disk);
+                hit += isVictim ? 1 : 0;
+                impaired += isVictim || disk.hasSuffered(volume.id()) ? 1 : 0;
             }
             // A write that is under way may have only one chunk to spare.
             boolean isWriting = gateways.stream().anyMatch(cluster.network::isBusy);
