@@ -145,7 +145,7 @@ public record ServerConfig(
      * The S3 endpoint.
      *
      * @param domains base domains under which {@code bucket.domain} is a virtual host
-     * @param maxConnections clients beyond it are refused
+     * @param maxConnections a further client replaces the longest idle connection, and is refused if none is idle
      * @param maxRequests in flight at once; beyond it clients are told to slow down
      * @param proxies addresses and ranges of load balancers that speak the PROXY protocol
      * @param forwarded the proxies that name their visitors in headers

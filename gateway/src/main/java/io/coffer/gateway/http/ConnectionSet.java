@@ -38,6 +38,25 @@ final class ConnectionSet {
         }
     }
 
+    /** Ends the connection that has been without a request for the longest time. Returns false if every connection has a request. */
+    boolean evictIdle() {
+        lock.lock();
+        try {
+            HttpConnection oldest = null;
+            long oldestSince = HttpConnection.BUSY;
+            for (HttpConnection connection : open) {
+                long since = connection.idleSinceNanos();
+                if (since < oldestSince) {
+                    oldest = connection;
+                    oldestSince = since;
+                }
+            }
+            return oldest != null && oldest.evict();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Has every connection end behind its next answer; others may still come, and end so too. */
     void retire() {
         retiring = true;

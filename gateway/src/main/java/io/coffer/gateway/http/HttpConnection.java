@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One client's connection: requests and their answers strictly one after the other. Everything runs on the connection's event
- * loop, except {@link #execute}, {@link #context}, {@link #direct} and what {@link InboundBody.Source} asks for.
+ * loop, except {@link #execute}, {@link #context}, {@link #direct}, {@link #evict} and what {@link InboundBody.Source} asks for.
  *
  * <p>Invariants: at most one exchange at a time; the next head is parsed only when the exchange is over, its body off the wire,
  * and the client has taken enough of the answers; nothing is received that there is no allowance for.
@@ -36,6 +36,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
 
     /** While the server goes down, how long a client gets to take the last answer and close. */
     private static final Duration MAX_LINGER_AT_SHUTDOWN = Duration.ofSeconds(1);
+
+    /** The value of {@link #idleSinceNanos} during a request. */
+    static final long BUSY = Long.MAX_VALUE;
 
     private enum Phase {
         /** Between requests, or within a head. */
@@ -72,8 +75,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
 
     private long drained;
 
-    /** The server goes down. */
+    /** The server goes down, or needs the place of this connection. */
     private boolean draining;
+
+    private volatile long idleSinceNanos = System.nanoTime();
 
     HttpConnection(ServerContext context, ConnectionSet connections) {
         this.context = context;
@@ -183,6 +188,22 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
         } else if (phase == Phase.LINGER) {
             setDeadline(linger());
         }
+    }
+
+    /** The end of the last request, or the start of the connection. */
+    long idleSinceNanos() {
+        return idleSinceNanos;
+    }
+
+    /** Gives up the place of an idle connection. A request that has just begun is answered first. Returns false if the server has ended. */
+    boolean evict() {
+        idleSinceNanos = BUSY;
+        return execute(() -> {
+            draining = true;
+            if (current == null) {
+                netty().close();
+            }
+        });
     }
 
     // Receiving
@@ -315,6 +336,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
                 !head.keepAlive() || draining || connections.retiring());
         current = next;
         phase = Phase.EXCHANGE;
+        idleSinceNanos = BUSY;
         context.counters().requests.incrementAndGet();
         context.counters().started.increment();
         if (next.framing().ended()) {
@@ -442,6 +464,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
             return;
         }
         current = null;
+        idleSinceNanos = System.nanoTime();
         context.counters().requests.decrementAndGet();
         if (!ended.framing().ended()) {
             context.budget().bodyEnds();

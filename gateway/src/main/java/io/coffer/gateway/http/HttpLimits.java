@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * What a client may make the server hold, and how long it may take. Everything past these is refused or closed.
  *
- * @param maxConnections open at once; the next ones are told 503 and closed
+ * @param maxConnections open at once; a further one replaces the longest idle one, and is told 503 and closed if none is idle
  * @param idle how long a connection may wait between two requests
  */
 public record HttpLimits(int maxConnections, Duration idle, Head head, Body body, Response response) {

@@ -254,7 +254,8 @@ public final class HttpServer implements AutoCloseable {
         counters.accepted.increment();
         counters.connections.incrementAndGet();
         channel.closeFuture().addListener(_ -> counters.connections.decrementAndGet());
-        if (counters.openConnections() - refused.size() > context.limits().maxConnections()) {
+        if (counters.openConnections() - refused.size() > context.limits().maxConnections()
+                && !connections.evictIdle()) {
             counters.refused.increment();
             refuse(channel, secure != null);
             return;

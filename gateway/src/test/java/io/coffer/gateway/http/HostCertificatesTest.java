@@ -179,6 +179,7 @@ final class HostCertificatesTest {
             secure.send("PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: " + body.length + "\r\n\r\n");
             assertThat(secure.send(body).read().body()).endsWith(body);
             assertThat(plain.get("/").status()).isEqualTo(200);
+            RunningServer.occupy(server, secure, plain);
             try (RawClient third = plain(server)) {
                 assertThat(third.get("/").status()).isEqualTo(503);
             }

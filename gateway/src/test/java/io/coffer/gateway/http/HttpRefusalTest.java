@@ -1,8 +1,10 @@
 package io.coffer.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -219,8 +221,7 @@ class HttpRefusalTest {
         try (RunningServer server = RunningServer.of(HttpLimits.DEFAULT.withMaxConnections(2), Handlers.ECHO);
                 RawClient first = server.connect();
                 RawClient second = server.connect()) {
-            assertThat(first.get("/").status()).isEqualTo(200);
-            assertThat(second.get("/").status()).isEqualTo(200);
+            RunningServer.occupy(server.server(), first, second);
             try (RawClient third = server.connect()) {
                 RawClient.Response refusal = third.read();
                 assertThat(refusal.status()).isEqualTo(503);
@@ -228,7 +229,27 @@ class HttpRefusalTest {
                 assertThat(third.atEnd()).isTrue();
             }
             assertThat(server.server().counters().connectionsRefused()).isEqualTo(1);
-            assertThat(first.get("/").status()).isEqualTo(200);
+            assertThat(first.send("x").read().status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void oneConnectionTooManyReplacesTheOneThatWasIdleLongest() throws Exception {
+        try (RunningServer server = RunningServer.of(HttpLimits.DEFAULT.withMaxConnections(3), Handlers.ECHO);
+                RawClient busy = server.connect();
+                RawClient recent = server.connect();
+                RawClient longest = server.connect()) {
+            RunningServer.occupy(server.server(), busy);
+            for (RawClient client : List.of(longest, recent)) {
+                assertThat(client.get("/").status()).isEqualTo(200);
+                await().until(() -> server.server().counters().requestsInFlight() == 1);
+            }
+            try (RawClient further = server.connect()) {
+                assertThat(further.get("/").status()).isEqualTo(200);
+                assertThat(longest.atEnd()).isTrue();
+                assertThat(recent.get("/").status()).isEqualTo(200);
+                assertThat(busy.send("x").read().status()).isEqualTo(200);
+            }
         }
     }
 }

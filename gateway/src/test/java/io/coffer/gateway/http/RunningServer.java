@@ -1,6 +1,7 @@
 package io.coffer.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.ByteBufUtil;
 import java.io.IOException;
@@ -94,6 +95,15 @@ final class RunningServer implements AutoCloseable {
 
     RawClient connect() throws IOException {
         return RawClient.connect(port());
+    }
+
+    /** Begins a request whose one byte of body is still to come, so that the connection is not idle. */
+    static void occupy(HttpServer server, RawClient... clients) throws IOException {
+        await().until(() -> server.counters().requestsInFlight() == 0);
+        for (RawClient client : clients) {
+            client.send("PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\n\r\n");
+        }
+        await().until(() -> server.counters().requestsInFlight() == clients.length);
     }
 
     @Override
