@@ -69,6 +69,11 @@ final class ChangedBehaviour {
                     release,
                     names("name", ChangedBehaviour::isDisabled, "tenants"),
                     "the tenants %s are disabled, so their buckets answer 403 to everybody");
+            addNamed(
+                    release,
+                    names("name", _ -> true, "tenants"),
+                    "the administrators of the tenants %s can undo guards and public-access blocks that an operator"
+                            + " has set on their accounts or buckets. Set these once more after the upgrade");
         }
         if (!status.path("lastBackup").asString("").isEmpty()) {
             add(

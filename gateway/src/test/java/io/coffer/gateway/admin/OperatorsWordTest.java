@@ -2,6 +2,8 @@ package io.coffer.gateway.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.profile.Switch;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +83,42 @@ final class OperatorsWordTest extends TenantsFixture {
         call(patch + "{'profile':''}");
         use(dean);
         call(patch + "{'switches':{'s3.public-access':'allow'}}");
+    }
+
+    @Test
+    void anOperatorsProfileOverrulesALooserGuardThatTheCustomerHasSetBefore() throws RequestException {
+        use(dean());
+        call("PATCH accounts/lab/profile {'switches':{'s3.public-access':'allow','naming.key':'strict'}}");
+        use(ROOT_KEY);
+        call("PATCH accounts/lab/profile {'profile':'backup'}");
+        assertThat(ofLab("s3.public-access")).isNotEqualTo("allow");
+        assertThat(ofLab("naming.key")).isEqualTo("strict");
+
+        call("PATCH accounts/lab/profile {'switches':{'s3.public-access':'allow'}}");
+        assertThat(ofLab("s3.public-access")).isEqualTo("allow");
+    }
+
+    private String ofLab(String name) throws RequestException {
+        return profiles.ofAccount(idOf("lab")).position(Switch.named(name)).text();
+    }
+
+    @Test
+    void onlyAnOperatorRemovesAFlagOfAnOperatorsPublicAccessBlock() {
+        String block = "accounts/lab/public-access-block";
+        Key dean = dean();
+        call("PUT " + block + " {'blockPublicPolicy':true}");
+        use(dean);
+        refused(send("DELETE " + block), 403, "AccessDenied");
+        refused(send("PUT " + block + " {'blockPublicAcls':true}"), 403, "AccessDenied");
+        assertThat(call("GET " + block).get("blockPublicPolicy").asBoolean()).isTrue();
+        call("PUT " + block + " {'blockPublicPolicy':true,'blockPublicAcls':true}");
+        call("PUT " + block + " {'blockPublicPolicy':true}");
+
+        use(ROOT_KEY);
+        call("DELETE " + block);
+        use(dean);
+        call("PUT " + block + " {'blockPublicAcls':true}");
+        call("DELETE " + block);
     }
 
     @Test

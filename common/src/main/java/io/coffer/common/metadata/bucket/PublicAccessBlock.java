@@ -5,6 +5,14 @@ import io.coffer.proto.metadata.ValueMessages;
 /** Which grants to the public a bucket refuses to be given, and which it ignores. */
 public record PublicAccessBlock(
         boolean blockPublicAcls, boolean ignorePublicAcls, boolean blockPublicPolicy, boolean restrictPublicBuckets) {
+    /** Whether this block has every flag of the other. */
+    public boolean includes(PublicAccessBlock other) {
+        return (blockPublicAcls || !other.blockPublicAcls)
+                && (ignorePublicAcls || !other.ignorePublicAcls)
+                && (blockPublicPolicy || !other.blockPublicPolicy)
+                && (restrictPublicBuckets || !other.restrictPublicBuckets);
+    }
+
     public ValueMessages.PublicAccessBlock toMessage() {
         return ValueMessages.PublicAccessBlock.newBuilder()
                 .setBlockPublicAcls(blockPublicAcls)

@@ -10,7 +10,6 @@ import io.coffer.gateway.admin.route.AdminParts;
 import io.coffer.gateway.admin.route.Field;
 import io.coffer.gateway.admin.route.Reach;
 import io.coffer.gateway.admin.route.Route;
-import io.coffer.gateway.auth.AccountBlocks;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,7 +26,7 @@ public final class IdentityRoutes {
                         tenants(new TenantOperations(parts, reach)),
                         accounts(new AccountOperations(parts, reach)),
                         accountSettings(
-                                new AccountBlockOperations(reach, new AccountBlocks(parts.metadata(), parts.clock())),
+                                new AccountBlockOperations(reach, parts),
                                 new AccountOwnershipOperations(reach, parts.newBuckets())),
                         EntityRoutes.of(parts, reach),
                         keys(new KeyOperations(parts, reach), new KeyLists(parts, reach)))

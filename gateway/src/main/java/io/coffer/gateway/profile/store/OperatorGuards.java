@@ -22,13 +22,31 @@ final class OperatorGuards {
         this.profiles = profiles;
     }
 
-    /** Applies an operator's change to the record of the earlier ones. */
-    void record(Holder holder, UnaryOperator<Layer> change) throws RequestException {
+    /**
+     * Applies an operator's change to the record of the earlier ones.
+     *
+     * @param after the level's layer with that change
+     * @return that layer without looser values that a customer has set by name, which would go before the operator's profile
+     */
+    Layer record(Holder holder, UnaryOperator<Layer> change, Layer after) throws RequestException {
         String name = nameOf(holder);
         String stored = texts.read(name).text();
-        if (!changed(stored, change).equals(stored)) {
+        String recorded = changed(stored, change);
+        if (!recorded.equals(stored)) {
             texts.change(name, before -> changed(before, change));
         }
+        Layer demanded = values(Layer.ofLines(recorded));
+        Layer layer = after;
+        for (Switch<?> which : Switch.all()) {
+            layer = which.isGuard() && isLooser(which, layer, demanded) ? layer.without(which) : layer;
+        }
+        return layer;
+    }
+
+    private static <T> boolean isLooser(Switch<T> which, Layer layer, Layer demanded) {
+        T value = layer.find(which);
+        T least = demanded.find(which);
+        return value != null && least != null && which.isLooser(value, least);
     }
 
     private static String changed(String lines, UnaryOperator<Layer> change) {

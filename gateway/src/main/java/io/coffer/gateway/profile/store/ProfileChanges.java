@@ -194,10 +194,9 @@ public final class ProfileChanges {
             } else if (holder.level() != Level.TENANT) {
                 OperatorGuards guards = new OperatorGuards(stored.texts(), own());
                 if (byOperator) {
-                    guards.record(holder, change);
-                } else {
-                    guards.requireKept(holder, above, before, after);
+                    return guards.record(holder, change, after);
                 }
+                guards.requireKept(holder, above, before, after);
             }
             return after;
         } catch (IllegalArgumentException e) {
