@@ -244,6 +244,10 @@ final class StoreKeys {
                 LOG.warn("keys/{} in {} was damaged or outdated, and is replaced", file.getKey(), directory.path());
             }
         }
+        if (!files.exists(RootCredentials.FILE) && copy.exists(RootCredentials.FILE)) {
+            // The pair is revoked, and a start from that directory would bring it back.
+            copy.delete(RootCredentials.FILE);
+        }
         directory.takeStoreFileOf(holder);
     }
 

@@ -151,6 +151,15 @@ final class StoreKeysTest {
         }
     }
 
+    @Test
+    void aPairThatTheFileCannotHoldRevokesTheKeptOneInEveryDirectory() throws Exception {
+        StoreKeys keys = start(checks);
+        keys.noteRoot(new RootCredentials("ROOT", "a secret with spaces", false));
+        keys.copyTo(directory("b"));
+        assertThat(temp.resolve("a/keys/root")).doesNotExist();
+        assertThat(temp.resolve("b/keys/root")).doesNotExist();
+    }
+
     private StoreKeys startAcceptingLoss() throws Exception {
         return StoreKeys.chooseAcceptingLoss(directory("a"), List.of(directory("b")), checks, random);
     }
