@@ -64,7 +64,7 @@ public final class ClusterCredentials implements CredentialSource {
     final Turns loads = new Turns("loads of keys", new Turns.Limits(64, 64, 2048, Duration.ofSeconds(20)));
 
     private final MetadataService metadata;
-    private final CredentialLoader loader;
+    final CredentialLoader loader;
     private final SessionTokens tokens;
     private final InstantSource clock;
 

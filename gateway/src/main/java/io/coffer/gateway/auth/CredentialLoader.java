@@ -8,7 +8,10 @@ import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.identity.Entity;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.Lineage;
+import io.coffer.common.metadata.identity.ManagedPolicy;
+import io.coffer.common.metadata.identity.OpenIdProvider;
 import io.coffer.common.metadata.identity.OperatorRole;
+import io.coffer.common.metadata.identity.PolicyHolder;
 import io.coffer.common.metadata.identity.ResolvedReply;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.Session;
@@ -24,8 +27,12 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.request.Identity;
 import io.coffer.gateway.request.Standing;
+import io.coffer.gateway.share.Computation;
+import io.coffer.gateway.share.Party;
+import io.coffer.gateway.share.Turns;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +53,12 @@ final class CredentialLoader {
 
     /** The same for a text in a set or map, without its characters. */
     private static final int ENTRY_BYTES = 60;
+
+    /** Shorter policies are parsed within a few milliseconds. */
+    private static final int UNCOUNTED_CHARACTERS = 64 << 10;
+
+    /** Replies wait here with their places among the loads of keys, so the queue is shorter than the number of those places. */
+    final Turns parses = new Turns("keys with long policies", new Turns.Limits(2, 1, 32, Duration.ofSeconds(10)));
 
     private final MetadataService metadata;
     private final SecretSealer sealer;
@@ -75,10 +89,34 @@ final class CredentialLoader {
                     return ofKey(new ResolvedReply(-1, plain.key(), plain.account(), true, List.of()));
                 }
             }
-            return ofKey(metadata.ask(new IdentityQuery.ResolveKey(accessKey)));
+            ResolvedReply resolved = metadata.ask(new IdentityQuery.ResolveKey(accessKey));
+            return parse(List.of(resolved), () -> ofKey(resolved));
         } catch (RefusedException e) {
             return nothingOr(e);
         }
+    }
+
+    /** Long policies are parsed in a turn of the tenant that the first reply names, and beside the threads of requests. */
+    private Loaded parse(List<ResolvedReply> replies, Supplier<Loaded> parser) throws RequestException {
+        long characters = replies.stream()
+                .flatMap(reply -> reply.entities().stream())
+                .flatMap(CredentialLoader::policies)
+                .mapToLong(String::length)
+                .sum();
+        if (characters <= UNCOUNTED_CHARACTERS) {
+            return parser.get();
+        }
+        try (Turns.Turn _ = parses.enter(Party.of(replies.getFirst().account()))) {
+            return Computation.run("policies", parser);
+        }
+    }
+
+    private static Stream<String> policies(Entity entity) {
+        return switch (entity) {
+            case ManagedPolicy policy -> Stream.of(policy.document());
+            case PolicyHolder holder -> holder.permissions().inline().values().stream();
+            case OpenIdProvider _ -> Stream.empty();
+        };
     }
 
     private static Loaded nothingOr(RefusedException e) throws RequestException {
@@ -152,8 +190,11 @@ final class CredentialLoader {
             }
             ResolvedReply target =
                     ids.isEmpty() ? source : metadata.ask(new IdentityQuery.ResolveEntities(session.account(), ids));
-            Credential credential = ofSession(session, source, target);
-            return credential == null ? Loaded.NOTHING : loaded(credential, List.of(source, target));
+            List<ResolvedReply> replies = ids.isEmpty() ? List.of(source) : List.of(source, target);
+            return parse(replies, () -> {
+                Credential credential = ofSession(session, source, target);
+                return credential == null ? Loaded.NOTHING : loaded(credential, replies);
+            });
         } catch (RefusedException e) {
             return nothingOr(e);
         }

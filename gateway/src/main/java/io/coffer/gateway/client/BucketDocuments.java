@@ -13,11 +13,13 @@ import io.coffer.common.time.Ticker;
 import io.coffer.gateway.access.policy.BucketPolicy;
 import io.coffer.gateway.error.RequestException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Documents of buckets, fetched and parsed once for each revision. A bucket without one costs no call. Of each document the newest
- * revision that anybody asked for is kept, also for who still knows of an older one. When the cache is full, the account that holds most of it gives way. Thread-safe.
+ * revision that anybody asked for is kept, also for who still knows of an older one. When the cache is full, the tenant that holds most of it gives way. Thread-safe.
  */
 public final class BucketDocuments {
     /** Documents kept. */
@@ -27,15 +29,19 @@ public final class BucketDocuments {
     static final long MAX_BYTES = 32L << 20;
 
     private final MetadataService metadata;
+    private final OwnerTenants owners;
     private final BoundedCache<Name, Kept> kept = new BoundedCache<>(
             MAX_BYTES, one -> Math.max(one.bytes, MAX_BYTES / MAX_DOCUMENTS), Kept::owner, Ticker.SYSTEM);
 
     private record Name(BucketId bucket, DocumentKind kind) {}
 
-    private record Kept(AccountId owner, long revision, long bytes, Object parsed) {}
+    /** @param owner the name of a tenant, or the id of an account without one */
+    private record Kept(Object owner, long revision, long bytes, Object parsed) {}
 
     public BucketDocuments(MetadataService metadata) {
         this.metadata = metadata;
+        // The tenant only decides whose share a document is in, so an old answer is good enough.
+        this.owners = new OwnerTenants(metadata, InstantSource.fixed(Instant.EPOCH));
     }
 
     /** Makes of a document what its users work with. */
@@ -76,8 +82,12 @@ public final class BucketDocuments {
         }
         long stored = reply.content().remaining();
         Object parsed = parser.parse(reply.content());
+        String tenant = owners.tenantOf(owner);
         Kept fetched = new Kept(
-                owner, reply.revision(), parsed instanceof BucketPolicy policy ? policy.bytes() : stored, parsed);
+                tenant.isEmpty() ? owner : tenant,
+                reply.revision(),
+                parsed instanceof BucketPolicy policy ? policy.bytes() : stored,
+                parsed);
         kept.merge(name, fetched, (known, given) -> known.revision >= given.revision ? known : given);
         return fetched;
     }

@@ -18,6 +18,7 @@ import io.coffer.gateway.request.Identity;
 import io.coffer.gateway.s3.RequestIds;
 import io.coffer.gateway.s3.RequestObserver;
 import io.coffer.gateway.s3.operation.S3Response;
+import io.coffer.gateway.share.RequestPlaces;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
@@ -35,15 +36,11 @@ public final class Visits {
     /** As with S3: downloads wait for their clients, and are bounded by the buffers too. */
     private static final int DOWNLOADS_PER_REQUEST = 2;
 
-    /** With fewer free places than one of so many, downloads that make no progress are in the way of others. */
-    private static final int DOWNLOADS_PER_FREE = 8;
-
     private static final Header NO_SNIFFING = new Header("X-Content-Type-Options", "nosniff");
 
     private final Parts parts;
-    private final int maxInFlight;
     private final Semaphore work;
-    private final Semaphore downloads;
+    private final RequestPlaces downloads;
 
     /** What the pipeline stands on. */
     public record Parts(RequestIds ids, RequestObserver observer, AccessLog log, AuditLog audit, InstantSource clock) {}
@@ -64,14 +61,13 @@ public final class Visits {
     /** @param maxInFlight requests that are worked on at once; the next one is told SlowDown */
     public Visits(Parts parts, int maxInFlight) {
         this.parts = parts;
-        this.maxInFlight = maxInFlight;
         this.work = new Semaphore(maxInFlight);
-        this.downloads = new Semaphore(DOWNLOADS_PER_REQUEST * maxInFlight);
+        this.downloads = new RequestPlaces(DOWNLOADS_PER_REQUEST * maxInFlight);
     }
 
     /** Whether so many visitors take objects that hardly another one may. */
     public boolean isShortOfDownloads() {
-        return downloads.availablePermits() <= DOWNLOADS_PER_REQUEST * maxInFlight / DOWNLOADS_PER_FREE;
+        return downloads.isShort();
     }
 
     /** Answers a request. The metrics count it under the operation {@code Delivery} or {@code Website}. */
@@ -84,11 +80,14 @@ public final class Visits {
                 parts.clock().millis());
         try (Work.Scope scope = new Work(visit.id()).enter()) {
             S3Response response = answer(visit, answerer, errors);
-            boolean download = response.content() instanceof S3Response.Content.Stream;
-            if (download && !downloads.tryAcquire()) {
-                ((S3Response.Content.Stream) response.content()).body().close();
-                download = false;
-                response = refuse(visit, errors, new RequestException(RequestError.SLOW_DOWN));
+            RequestPlaces.Place download = RequestPlaces.Place.NONE;
+            if (response.content() instanceof S3Response.Content.Stream(long _, S3Response.Body object)) {
+                try {
+                    download = downloads.take(Identity.ANONYMOUS, visit.bucket());
+                } catch (RequestException e) {
+                    object.close();
+                    response = refuse(visit, errors, e);
+                }
             }
             long sent = -1;
             try {
@@ -96,9 +95,7 @@ public final class Visits {
             } catch (IOException e) {
                 LOG.debug("the answer to a visitor broke off", e);
             } finally {
-                if (download) {
-                    downloads.release();
-                }
+                download.close();
                 observe(host, visit, response.status(), sent, System.nanoTime() - start);
             }
         }

@@ -73,9 +73,4 @@ public sealed interface Identity {
     default String tenant() {
         return this instanceof Signed signed ? signed.account().tenant() : "";
     }
-
-    /** The name under which shared resources are counted: the account's id, and one name for all anonymous requests. */
-    default String shareName() {
-        return this instanceof Signed signed ? signed.accountId().value() : "";
-    }
 }

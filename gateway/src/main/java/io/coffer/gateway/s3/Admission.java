@@ -1,17 +1,20 @@
 package io.coffer.gateway.s3;
 
+import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.BodyTransfer;
 import io.coffer.gateway.request.Identity;
 import io.coffer.gateway.share.DocumentMemory;
+import io.coffer.gateway.share.Party;
 import io.coffer.gateway.share.PolicyMemory;
+import io.coffer.gateway.share.RequestPlaces;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Bounds how many requests are under way. Requests that only wait for their clients have places of their own, so that slow clients never
- * take the places of requests that could be worked on. Thread-safe.
+ * take the places of requests that could be worked on. No tenant can take all places of any kind. Thread-safe.
  */
 final class Admission {
     /** Of as many requests at once, one may be a form whose sender isn't known yet: anybody can send those, and take long over it. */
@@ -20,24 +23,24 @@ final class Admission {
     /** Downloads are bounded by the connections and by the buffers, of which each gets less when there are many. */
     private static final int DOWNLOADS_PER_REQUEST = 2;
 
-    /** With fewer free places than such a part of them, downloads that don't get on are in the way of others. */
-    private static final int DOWNLOADS_PER_FREE = 8;
-
-    private final int requests;
     private final Semaphore work;
+
+    /** The same places as {@link #work}, divided among tenants once the sender of a request is known. */
+    private final RequestPlaces workOfSenders;
+
     private final UploadPlaces forms;
     private final UploadPlaces uploads;
-    private final Semaphore downloads;
+    private final RequestPlaces downloads;
     private final PolicyMemory policies;
 
     /** @param requests that are worked on at once */
     Admission(int requests, PolicyMemory policies) {
         this.policies = policies;
-        this.requests = requests;
         this.work = new Semaphore(requests);
+        this.workOfSenders = new RequestPlaces(requests);
         this.uploads = new UploadPlaces(requests);
         this.forms = new UploadPlaces(Math.max(1, requests / REQUESTS_PER_FORM));
-        this.downloads = new Semaphore(DOWNLOADS_PER_REQUEST * requests);
+        this.downloads = new RequestPlaces(DOWNLOADS_PER_REQUEST * requests);
     }
 
     /** Requests that may still begin. */
@@ -47,7 +50,7 @@ final class Admission {
 
     /** Whether there is hardly a place left for another download. */
     boolean isShortOfDownloads() {
-        return downloads.availablePermits() <= DOWNLOADS_PER_REQUEST * requests / DOWNLOADS_PER_FREE;
+        return downloads.isShort();
     }
 
     /** For a request that has just come, and has no place yet. */
@@ -59,9 +62,14 @@ final class Admission {
     final class Place implements AutoCloseable {
         private final BodyTransfer body;
 
-        // The request holds at most one of these two.
-        private @Nullable Semaphore held;
+        private boolean working;
         private @Nullable UploadPlaces receivingIn;
+
+        /** A place in {@link #workOfSenders} or {@link #downloads}. */
+        private RequestPlaces.Place share = RequestPlaces.Place.NONE;
+
+        private Identity sender = Identity.ANONYMOUS;
+        private @Nullable Bucket bucket;
 
         private DocumentMemory.@Nullable Share memory;
         private PolicyMemory.Lease ofSender = PolicyMemory.Lease.NONE;
@@ -72,7 +80,11 @@ final class Admission {
 
         /** The request is worked on from now on. */
         void work() throws RequestException {
-            moveTo(work);
+            if (!work.tryAcquire()) {
+                throw new RequestException(RequestError.SLOW_DOWN);
+            }
+            leave();
+            working = true;
         }
 
         /** The request keeps the policies of its sender in memory from now on. */
@@ -80,53 +92,57 @@ final class Admission {
             PolicyMemory.Lease before = ofSender;
             ofSender = policies.hold(sender);
             before.close();
+            this.sender = sender;
+        }
+
+        /** The request counts towards its sender's share from now on. An anonymous request counts for the owner of the bucket. */
+        void isFor(@Nullable Bucket bucket) throws RequestException {
+            this.bucket = bucket;
+            if (working) {
+                leaveShare();
+                share = workOfSenders.take(sender, bucket);
+            }
         }
 
         /** The request's client sends the fields of a form, which say who it is. */
         void readForm() throws RequestException {
-            moveTo(forms, Identity.ANONYMOUS);
+            moveTo(forms);
         }
 
         /**
          * The request's body is about to be read. If some of it is still to come, the request counts as an upload until it is answered, so
          * that it is never refused for want of a place after the client has sent everything.
          */
-        void upload(Identity sender) throws RequestException {
+        void upload() throws RequestException {
             if (!body.isComplete()) {
-                moveTo(uploads, sender);
+                moveTo(uploads);
             }
         }
 
         /** The request's client takes an object. */
         void download() throws RequestException {
-            moveTo(downloads);
+            RequestPlaces.Place next = downloads.take(sender, bucket);
+            leave();
+            share = next;
         }
 
-        private void moveTo(UploadPlaces next, Identity sender) throws RequestException {
+        private void moveTo(UploadPlaces next) throws RequestException {
             if (next == receivingIn) {
                 return;
             }
-            if (!next.tryEnter(body, sender.shareName())) {
+            if (!next.tryEnter(body, Party.of(sender, bucket))) {
                 throw new RequestException(RequestError.SLOW_DOWN);
             }
             leave();
             receivingIn = next;
         }
 
-        private void moveTo(Semaphore next) throws RequestException {
-            if (!next.tryAcquire()) {
-                throw new RequestException(RequestError.SLOW_DOWN);
-            }
-            leave();
-            held = next;
-        }
-
         /** Takes over the memory of the request's document, and gives back any that was held before. */
-        void holds(DocumentMemory.@Nullable Share share) {
+        void holds(DocumentMemory.@Nullable Share document) {
             if (memory != null) {
                 memory.close();
             }
-            memory = share;
+            memory = document;
         }
 
         @Override
@@ -142,11 +158,16 @@ final class Admission {
                 receivingIn.leave(body);
                 receivingIn = null;
             }
-            Semaphore last = held;
-            if (last != null) {
-                held = null;
-                last.release();
+            if (working) {
+                working = false;
+                work.release();
             }
+            leaveShare();
+        }
+
+        private void leaveShare() {
+            share.close();
+            share = RequestPlaces.Place.NONE;
         }
     }
 }

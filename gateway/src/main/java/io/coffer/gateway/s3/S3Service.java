@@ -403,6 +403,7 @@ public final class S3Service implements ExchangeHandler {
             Admission.Place place,
             Outcome outcome)
             throws RequestException, IOException {
+        place.isFor(bucket);
         Request request = gate.ofBucket(sent, bucket, outcome);
         OperationSpec spec = operation.spec();
         AccessQuestion question = new AccessQuestion(
@@ -418,7 +419,7 @@ public final class S3Service implements ExchangeHandler {
         Permit permit = spec.decidesItself() ? access.requirePossible(question) : access.require(question);
         SwitchGate.requireOffered(spec.name(), request, bucket);
         ChecksumGate.check(request, spec);
-        place.upload(request.identity());
+        place.upload();
         Request opened =
                 request.isBodyOpen() ? request : request.withBody(bodies.open(spec.body(), body, request, place));
         return operate(operation, ChecksumGate.withoutIgnored(opened, spec).authorized(bucket, permit), question, body);

@@ -17,7 +17,7 @@ public final class DocumentMemory {
 
     /** @param bytes that all documents may hold together */
     public DocumentMemory(long bytes) {
-        this.memory = new SharedBytes("documents", bytes);
+        this.memory = new SharedBytes("memory for documents", bytes);
     }
 
     static DocumentMemory ofHeap() {

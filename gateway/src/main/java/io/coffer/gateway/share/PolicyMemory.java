@@ -41,7 +41,7 @@ public final class PolicyMemory {
     }
 
     PolicyMemory(long bytes) {
-        this.memory = new SharedBytes("policies", bytes);
+        this.memory = new SharedBytes("memory for policies", bytes);
     }
 
     static PolicyMemory ofHeap() {

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A part of the heap. A group gets no more once it holds three times the rest, and one of its members no more once it holds twice the rest,
+ * A part of the heap, or another amount that is divided. A group gets no more once it holds three times the rest, and one of its members no more once it holds twice the rest,
  * so something is always left for other groups and for other members. Thread-safe.
  */
 public final class SharedBytes {
@@ -25,7 +25,7 @@ public final class SharedBytes {
     /** @param refused since the start */
     public record Figures(long used, long capacity, long refused) {}
 
-    /** @param use in the plural, for the reason of a refusal */
+    /** @param use for the reason of a refusal */
     SharedBytes(String use, long capacity) {
         this.use = use;
         this.capacity = capacity;
@@ -39,7 +39,7 @@ public final class SharedBytes {
                 || !party.member().isEmpty() && byMember.getOrDefault(party, 0L) + bytes > MEMBER_TO_REST * rest) {
             refused++;
             throw new RequestException(RequestError.SLOW_DOWN)
-                    .because("the " + use + " of the sender's requests take its whole share of the memory");
+                    .because("the sender's requests take its whole share of the " + use);
         }
         count(party, bytes);
     }

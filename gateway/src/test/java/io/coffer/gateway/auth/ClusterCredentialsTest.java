@@ -3,11 +3,22 @@ package io.coffer.gateway.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.account.AccountCommand;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.identity.EntityKind;
+import io.coffer.common.metadata.identity.ManagedPolicy;
+import io.coffer.common.metadata.identity.Permissions;
+import io.coffer.common.metadata.identity.User;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.gateway.client.MetadataService;
 import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.identity.AccessKeys;
+import io.coffer.gateway.identity.Caller;
+import io.coffer.gateway.identity.Entities;
+import io.coffer.gateway.identity.Identities;
+import io.coffer.gateway.profile.TestSwitches;
 import io.coffer.gateway.share.FullQueues;
 import io.coffer.gateway.share.Party;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -15,6 +26,8 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,9 +49,15 @@ final class ClusterCredentialsTest {
     }
 
     private ClusterCredentials credentials(SecretSealer opener) {
-        InstantSource clock = () -> Instant.ofEpochMilli(now);
-        return new ClusterCredentials(
-                new MetadataService(group, clock, () -> new Random(1), Duration.ofSeconds(1)), opener, clock);
+        return new ClusterCredentials(metadata(), opener, clock());
+    }
+
+    private InstantSource clock() {
+        return () -> Instant.ofEpochMilli(now);
+    }
+
+    private MetadataService metadata() {
+        return new MetadataService(group, clock(), Random::new, Duration.ofSeconds(1));
     }
 
     @BeforeEach
@@ -69,6 +88,40 @@ final class ClusterCredentialsTest {
         assertThat(credentials.find("A")).isPresent();
         assertThat(credentials.loads.figures().running()).isZero();
         try (AutoCloseable _ = FullQueues.fill(credentials.loads, new Party("A", ""))) {
+            assertThat(credentials.find("A")).isPresent();
+        }
+    }
+
+    @Test
+    void onlyLongPoliciesAreParsedInATurnOfTheirAccount() throws Exception {
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.IDENTITIES));
+        Identities identities =
+                Identities.of(metadata(), credentials, sealer, TestSwitches.of(), clock(), new SecureRandom());
+        String policy = "{\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"*\",\"Resource\":\"arn:aws:s3:::%s\"}}"
+                .formatted("b".repeat(18_000));
+        Entities entities = identities.entities();
+        List<String> attached = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            attached.add(entities.create(
+                            Caller.GATEWAY,
+                            new ManagedPolicy(
+                                    entities.newInfo(EntityKind.POLICY, AuthFixture.ACCOUNT.id(), "p" + i), policy))
+                    .id());
+        }
+        User user = entities.create(
+                Caller.GATEWAY,
+                new User(entities.newInfo(EntityKind.USER, AuthFixture.ACCOUNT.id(), "u"))
+                        .withPermissions(Permissions.NONE.withAttached(attached)));
+        String key = identities
+                .keys()
+                .create(Caller.GATEWAY, user.account(), user.id(), AccessKeys.Wanted.PLAIN)
+                .key()
+                .accessKey();
+
+        try (AutoCloseable _ = FullQueues.fill(credentials.loader.parses, Party.of(AuthFixture.ACCOUNT))) {
+            assertThatThrownBy(() -> credentials.find(key))
+                    .isInstanceOfSatisfying(
+                            RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
             assertThat(credentials.find("A")).isPresent();
         }
     }

@@ -2,12 +2,17 @@ package io.coffer.gateway.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.identity.IdentityCommand;
+import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.gateway.access.policy.BucketPolicy;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.metaserver.memory.Interceptor;
@@ -65,7 +70,7 @@ final class BucketDocumentsTest {
         store("one");
         assertThat(find(bucket)).isEqualTo("one");
         assertThat(find(bucket)).isEqualTo("one");
-        assertThat(group.calls()).hasSize(1);
+        assertThat(group.calls()).as("for the document and for its owner").hasSize(2);
         assertThat(parsed).isEqualTo(1);
         Bucket old = bucket;
         store("two");
@@ -103,16 +108,20 @@ final class BucketDocumentsTest {
     }
 
     @Test
-    void theDocumentsOfOneAccountDoNotPushOutThoseOfAnother() throws RequestException {
+    void theDocumentsOfOneTenantDoNotPushOutThoseOfAnother() throws RequestException {
         List<Bucket> others = IntStream.range(0, 50)
-                .mapToObj(i ->
-                        store(group.given().bucket("a" + i, new AccountId("000000000002")), ByteBuffer.allocate(1)))
+                .mapToObj(i -> store(
+                        group.given().bucket("a" + i, new AccountId("000000000002")), ByteBuffer.allocate(64 << 10)))
                 .toList();
         for (Bucket one : others) {
             find(one);
         }
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.IDENTITIES));
+        group.tell(new IdentityCommand.PutTenant(new Tenant("mall", "", true, 0), true));
         for (int i = 0; i < 2 * (BucketDocuments.MAX_BYTES >> 20); i++) {
-            find(store(group.given().bucket("b" + i, OWNER), ByteBuffer.allocate(1 << 20)));
+            AccountId id = new AccountId("%012d".formatted(100 + i));
+            group.tell(new AccountCommand.CreateAccount(id, "%064d".formatted(i), "of-mall-" + i, "", false, "mall"));
+            find(store(group.given().bucket("b" + i, id), ByteBuffer.allocate(1 << 20)));
         }
         parsed = 0;
         for (Bucket one : others) {

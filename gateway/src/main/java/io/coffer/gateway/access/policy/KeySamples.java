@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.policy;
 
+import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -21,12 +22,16 @@ public final class KeySamples {
     /** More than the characters of a tenant's name, a bucket's name and a key together. */
     private static final int LONGEST_NAME = 4096;
 
+    /** Each takes up to 12 KB, and a whole decision. */
+    private static final int MAX_SAMPLES = 2000;
+
     private KeySamples() {}
 
     /**
      * @param everything the bucket, with the prefix as its key
      * @param policy of the bucket; null if it has none
      * @param facts of the request, which fill the variables of policies
+     * @throws RequestException AccessDenied if the policies name too many resources under the prefix
      */
     public static Set<String> under(
             Resource.InS3 everything, Rights rights, @Nullable BucketPolicy policy, PolicyFacts facts)
@@ -45,6 +50,11 @@ public final class KeySamples {
             for (ResourcePattern pattern : narrowing(statements)) {
                 for (String rest : rests(pattern, everything, facts)) {
                     keys.add(prefix + rest);
+                }
+                if (keys.size() > MAX_SAMPLES) {
+                    throw new RequestException(
+                            RequestError.ACCESS_DENIED,
+                            "The policies deny or except too many resources in this folder to check all of it.");
                 }
             }
         }

@@ -1,0 +1,54 @@
+package io.coffer.gateway.share;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.request.Identity;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The places of requests whose sender is known. Three quarters go to any request without a lock. The last quarter is divided like
+ * {@link SharedBytes}, so one tenant always leaves a sixteenth of all places to the others. Thread-safe.
+ */
+public final class RequestPlaces {
+    private final int capacity;
+    private final Semaphore common;
+    private final SharedBytes reserve;
+
+    /** One request's place. Close it once. */
+    @FunctionalInterface
+    public interface Place extends AutoCloseable {
+        Place NONE = () -> {};
+
+        @Override
+        void close();
+    }
+
+    public RequestPlaces(int capacity) {
+        // A reserve of fewer than four places could not be divided.
+        int reserved = capacity / 16 * 4;
+        this.capacity = capacity;
+        this.common = new Semaphore(capacity - reserved);
+        this.reserve = new SharedBytes("places", reserved);
+    }
+
+    /**
+     * SlowDown if the sender holds its whole share.
+     *
+     * @param bucket whose owner anonymous requests are counted for
+     */
+    public Place take(Identity sender, @Nullable Bucket bucket) throws RequestException {
+        if (common.tryAcquire()) {
+            return common::release;
+        }
+        Party party = Party.of(sender, bucket);
+        reserve.take(party, 1);
+        return () -> reserve.giveBack(party, 1);
+    }
+
+    /** Whether at most an eighth of the places are free. */
+    public boolean isShort() {
+        SharedBytes.Figures reserved = reserve.figures();
+        return common.availablePermits() + reserved.capacity() - reserved.used() <= capacity / 8;
+    }
+}
