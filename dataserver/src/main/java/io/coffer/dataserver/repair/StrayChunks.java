@@ -53,6 +53,9 @@ public final class StrayChunks implements RepairStep {
     private static final Duration BETWEEN_PAGES = Duration.ofMillis(50);
     private static final Duration IDLE = Duration.ofSeconds(2);
 
+    /** A place where more chunks had to stay is not swept again until the next start, because each sweep asks about all of them. */
+    private static final int MOST_KEPT_TO_RETRY = 100;
+
     private final NodeId node;
     private final OwnChunks own;
     private final ChunkStores stores;
@@ -66,8 +69,12 @@ public final class StrayChunks implements RepairStep {
     /** Where volumes were that have left. */
     private final Set<Place> left = new LinkedHashSet<>();
 
+    /** Places where a few chunks had to stay. They are swept again when the map changes, as their slots may have been repaired by then. */
+    private final Set<Place> unfinished = new LinkedHashSet<>();
+
     private @Nullable Place sweeping;
     private @Nullable ExtentId sweptUpTo;
+    private int kept;
 
     /** Told once, as it can stay for days. */
     private @Nullable String lastObstacle;
@@ -154,7 +161,8 @@ public final class StrayChunks implements RepairStep {
             unseen.addAll(disks);
         }
         followEpochs(map, disks);
-
+        left.addAll(unfinished);
+        unfinished.clear();
         for (Slot before : slots) {
             if (!now.contains(before)) {
                 leave(map, before.place());
@@ -204,6 +212,7 @@ public final class StrayChunks implements RepairStep {
 
     private @Nullable Place next(ClusterMap map) {
         sweptUpTo = null;
+        kept = 0;
         sweeping = left.stream()
                 .filter(place -> isWhole(map, place.volume()))
                 .findFirst()
@@ -227,8 +236,13 @@ public final class StrayChunks implements RepairStep {
         List<ChunkAddress> strays = new ArrayList<>();
         for (ChunkDescriptor descriptor : page.chunks()) {
             ChunkAddress chunk = descriptor.address();
-            if (isStray(place.disk(), chunk) && isInItsSlot(volume, descriptor, canBeRepaired)) {
+            if (!isStray(place.disk(), chunk)) {
+                continue;
+            }
+            if (isInItsSlot(volume, descriptor, canBeRepaired)) {
                 strays.add(new ChunkAddress(place.disk(), volume.id(), volume.epoch(), chunk.extent(), chunk.index()));
+            } else {
+                kept++;
             }
         }
         if (!strays.isEmpty()) {
@@ -247,6 +261,9 @@ public final class StrayChunks implements RepairStep {
         if (sweptUpTo == null) {
             left.remove(place);
             sweeping = null;
+            if (kept > 0 && kept <= MOST_KEPT_TO_RETRY) {
+                unfinished.add(place);
+            }
         }
     }
 
@@ -279,7 +296,8 @@ public final class StrayChunks implements RepairStep {
             if (e.error() != ChunkError.CORRUPT && e.error() != ChunkError.NOT_FOUND) {
                 throw e;
             }
-            LOG.warn(
+            // The member in the slot reports the damage. This is repeated with each sweep.
+            LOG.debug(
                     "extent {} stays where its volume was, as it can't be read where it is: {}",
                     chunk.extent(),
                     e.getMessage());

@@ -107,6 +107,22 @@ final class StrayChunksTest {
         assertThat(second.store.has(second.address(1, back.id(), back.epoch()))).isTrue();
     }
 
+    @Test
+    void aChunkThatHadToStayGoesAfterItsSlotWasRepaired() throws Exception {
+        first.put(first.address(1), BYTES);
+        sweep();
+        second.put(second.address(1), BYTES);
+        map = ClusterMap.of(
+                2,
+                List.copyOf(map.nodes().values()),
+                List.copyOf(map.disks().values()),
+                List.copyOf(map.volumes().values()));
+
+        sweep();
+
+        assertThat(first.store.has(first.address(1))).isFalse();
+    }
+
     /** Metadata that were lost and founded again have other volumes under the same numbers. */
     @Test
     void whatNobodyElseHasStaysWhateverTheMapSays() throws Exception {
