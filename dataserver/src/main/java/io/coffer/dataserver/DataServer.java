@@ -155,10 +155,21 @@ public final class DataServer implements AutoCloseable {
             DataServerOptions options,
             Surroundings surroundings)
             throws DiskRefusedException {
-        return open(configs, cluster, node, options, surroundings, false);
+        return open(configs, cluster, node, options, surroundings, false).startUpkeep(false);
     }
 
-    /** The same, but a directory that isn't this node's to use is left out too, and so are two copies of one disk. */
+    /** The same, but the disks take no change until {@link OwnChunks#refuseChanges} says that they are registered. */
+    public static DataServer openUnregistered(
+            List<DiskConfig> configs,
+            ClusterId cluster,
+            NodeId node,
+            DataServerOptions options,
+            Surroundings surroundings)
+            throws DiskRefusedException {
+        return open(configs, cluster, node, options, surroundings, false).startUpkeep(true);
+    }
+
+    /** Like {@link #openUnregistered}, but a directory that isn't this node's to use is left out too, and so are two copies of one disk. */
     public static DataServer openOwn(
             List<DiskConfig> configs,
             ClusterId cluster,
@@ -166,7 +177,7 @@ public final class DataServer implements AutoCloseable {
             DataServerOptions options,
             Surroundings surroundings) {
         try {
-            return open(configs, cluster, node, options, surroundings, true);
+            return open(configs, cluster, node, options, surroundings, true).startUpkeep(true);
         } catch (DiskRefusedException e) {
             throw new IllegalStateException("a refused directory is left out", e);
         }
@@ -233,15 +244,19 @@ public final class DataServer implements AutoCloseable {
                 unavailable.add(unavailable(opening.path(), e));
             }
         }
-        DataServer server = new DataServer(
+        return new DataServer(
                 disks,
                 unavailable,
                 indexMemory,
                 memory,
                 options,
                 new Opener(cluster, node, shared, surroundings, openings));
-        disks.forEach(server.maintenance::start);
-        return server;
+    }
+
+    private DataServer startUpkeep(boolean unregistered) {
+        store.refuseChanges(unregistered);
+        disks.forEach(maintenance::start);
+        return this;
     }
 
     private static Unavailable unavailable(String path, Throwable reason) {

@@ -109,6 +109,21 @@ final class DataServerTest {
         }
     }
 
+    @Test
+    void disksThatAreOpenedForARegistrationTakeNoChangeFromTheFirstMoment() throws Exception {
+        server = DataServer.openUnregistered(
+                List.of(DiskConfig.of("a")),
+                CLUSTER,
+                NODE,
+                OPTIONS,
+                new DataServer.Surroundings(_ -> new CrashableFileSystem(), time, time, random, (_, _) -> {}));
+        ChunkAddress chunk = address(volume(), 1, 0);
+
+        assertThatThrownBy(() -> server.chunks().delete(chunk)).hasMessageContaining("not registered");
+        server.chunks().refuseChanges(false);
+        assertThat(server.chunks().delete(chunk)).isFalse();
+    }
+
     private Volume volume() {
         List<Member> members = server.disks().stream()
                 .map(disk -> new Member(NODE, disk.disk()))

@@ -52,6 +52,7 @@ public final class DiskCompaction {
     /** Segments with live records that couldn't be moved; tried again after the next start. */
     private final Set<RecordPlace> stuck = new HashSet<>();
 
+    private volatile boolean paused;
     private @Nullable Compaction compaction;
     private @Nullable ByteBuffer scanBuffer;
     private @Nullable ByteBuffer moveBuffer;
@@ -83,8 +84,16 @@ public final class DiskCompaction {
         }
     }
 
+    /** Pauses compaction or resumes it, from any thread. Each move is a commit, which raises the disk's sequence. */
+    void pause(boolean pause) {
+        paused = pause;
+    }
+
     /** Moves live records out of the segment that wastes most, about so many bytes of them; returns how many. */
     public long step(long budgetBytes) throws ChunkException {
+        if (paused) {
+            return 0;
+        }
         Compaction current = compaction;
         if (current == null || current.segment.generation() != current.generation) {
             current = disk.health().isAppendable() ? choose() : null;

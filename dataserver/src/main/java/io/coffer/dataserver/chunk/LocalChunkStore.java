@@ -87,7 +87,9 @@ public final class LocalChunkStore implements OwnChunks {
         Long known = epochs.get(chunk.volume());
         if (known == null || known < chunk.volumeEpoch()) {
             known = epochs.merge(chunk.volume(), chunk.volumeEpoch(), Math::max);
-            disk.learnEpoch(chunk.volume(), chunk.volumeEpoch());
+            if (!refusesChanges) {
+                disk.learnEpoch(chunk.volume(), chunk.volumeEpoch());
+            }
         }
         if (known > chunk.volumeEpoch()) {
             throw ChunkDisk.staleEpoch(chunk.volume(), known, chunk.volumeEpoch());
@@ -259,6 +261,7 @@ public final class LocalChunkStore implements OwnChunks {
     @Override
     public void refuseChanges(boolean refuse) {
         refusesChanges = refuse;
+        disks.values().forEach(disk -> disk.compaction().pause(refuse));
     }
 
     @Override

@@ -16,7 +16,7 @@ public interface OwnChunks extends ChunkStore {
     List<Doubt> doubts();
 
     /**
-     * Refuses fences, writes and deletions, or takes them again. Every proof of another member begins with a fence, and no proof may rest on a
+     * Refuses fences, writes and deletions and pauses compaction, or ends that. Every proof of another member begins with a fence, and no proof may rest on a
      * disk that has started until the cluster map says what it may have lost. Each change also raises the disk's sequence, and an old image
      * would then pass for the disk.
      */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
-import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Random;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The start of a node with one disk, which is the member of one volume. */
@@ -41,8 +41,8 @@ final class NodeRegistrationTest {
 
     NodeRegistrationTest() throws IOException, DiskRefusedException {}
 
-    @Test
-    void anImageThatLacksOneCommitIsAnOldOne() throws Exception {
+    @BeforeEach
+    void join() {
         metadata.given().node(NODE);
         metadata.given().disk(new Disk(own.id(), NODE.id(), "", Disk.State.HEALTHY, 1, 1));
         metadata.given()
@@ -53,18 +53,62 @@ final class NodeRegistrationTest {
                         new ProtectionScheme.Replicated(1),
                         Volume.State.OPEN,
                         List.of(new Member(NODE.id(), own.id()))));
-        own.put(own.address(1), new byte[10]);
+    }
+
+    private void startFromAnImageThatLacksOneCommit() throws Exception {
         long sequence = own.disk.status().sequence();
         metadata.tell(new NodeCommand.ReportDisk(own.id(), Disk.State.HEALTHY, 1, 1, sequence + 1));
-
         registration.learnEpochs(NODE.id());
+    }
+
+    private void assertRegistersAsAnOldImage() throws Exception {
+        assertThat(registration.run(NODE).volumes().get(OpenStore.VOLUME).members())
+                .allMatch(Member::isBehindFromTheStart);
+    }
+
+    @Test
+    void anImageThatLacksOneCommitIsAnOldOne() throws Exception {
+        own.put(own.address(1), new byte[10]);
+        startFromAnImageThatLacksOneCommit();
+
         assertRefused(ChunkError.UNAVAILABLE, () -> own.put(own.address(2), new byte[10]));
         assertRefused(ChunkError.UNAVAILABLE, () -> own.store.delete(own.address(1)));
         assertRefused(ChunkError.STALE_EPOCH, () -> own.store.has(own.address(1, OpenStore.VOLUME, 1)));
-        ClusterMap map = registration.run(NODE);
 
-        assertThat(map.volumes().get(OpenStore.VOLUME).members()).allMatch(Member::isBehindFromTheStart);
+        assertRegistersAsAnOldImage();
         own.put(own.address(2), new byte[10]);
+    }
+
+    @Test
+    void aReadWithANewerEpochDoesNotHideAnOldImage() throws Exception {
+        own.put(own.address(1), new byte[10]);
+        startFromAnImageThatLacksOneCommit();
+
+        assertThat(own.store.has(own.address(1, OpenStore.VOLUME, OpenStore.EPOCH + 1)))
+                .isTrue();
+
+        // A mark is committed in the background, but the disk takes the epoch at once.
+        assertThat(own.disk.epochs()).containsEntry(OpenStore.VOLUME, OpenStore.EPOCH);
+        assertRefused(ChunkError.STALE_EPOCH, () -> own.store.has(own.address(1)));
+        assertRegistersAsAnOldImage();
+    }
+
+    @Test
+    void compactionDoesNotHideAnOldImage() throws Exception {
+        for (int i = 0; i < 100; i++) {
+            own.put(own.address(i), new byte[30_000]);
+        }
+        for (int i = 0; i < 100; i++) {
+            if (i % 10 != 0) {
+                own.store.delete(own.address(i));
+            }
+        }
+        startFromAnImageThatLacksOneCommit();
+
+        own.tidy();
+
+        assertRegistersAsAnOldImage();
+        assertThat(own.disk.compaction().step(1L << 30)).isPositive();
     }
 
     private static void assertRefused(ChunkError error, ThrowingCallable call) {

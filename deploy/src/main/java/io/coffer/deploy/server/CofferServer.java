@@ -158,6 +158,7 @@ public final class CofferServer implements AutoCloseable {
             String policy = protection.scheme().toString();
             ClusterBootstrap.Ready ready = new ClusterBootstrap(meta.client(), WallClock.SYSTEM, secure)
                     .run(identity.cluster(), node(identity), data.disks(), policy);
+            data.chunks().refuseChanges(false);
             protection.note();
             LOG.info(
                     "{}",
@@ -530,7 +531,7 @@ public final class CofferServer implements AutoCloseable {
                 defaults.bufferBytes(),
                 new MaintenanceRates(
                         rates.compactBytesPerSecond(), config.storage().scrubPeriod(), rates.maxScrubBytesPerSecond()));
-        DataServer data = DataServer.open(
+        DataServer data = DataServer.openUnregistered(
                 disks,
                 identity.cluster(),
                 identity.node(),
