@@ -58,7 +58,8 @@ public final class StoredBody implements AutoCloseable {
             settled = true;
             return command.run();
         } catch (RefusedException e) {
-            settled = false;
+            // A deposed leader may refuse the repeat of a command that its successor has committed at a later version.
+            settled = e.refusal() == Refusal.VERSION_TOO_LOW;
             throw e;
         }
     }
