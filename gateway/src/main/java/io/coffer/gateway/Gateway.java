@@ -372,7 +372,8 @@ public final class Gateway {
         this.serving = new Serving(
                 new Visits(
                         new Visits.Parts(ids, parts.observer(), accessLogs, audit, clock),
-                        settings.s3().maxInFlight()),
+                        settings.s3().maxInFlight(),
+                        buckets::tenantOf),
                 new CrossOrigin(documents),
                 new ObjectServer(cache));
 

@@ -27,6 +27,7 @@ import io.coffer.gateway.payload.ObjectBodies;
 import io.coffer.gateway.payload.ObjectBody;
 import io.coffer.gateway.request.Authentication;
 import io.coffer.gateway.request.Request;
+import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.share.Ticket;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -89,7 +90,7 @@ public final class AdminService implements ExchangeHandler {
     public void handle(Exchange exchange) {
         String requestId = parts.ids().nextId();
         try (Work.Scope scope = new Work(requestId).enter();
-                Ticket ticket = parts.identities().shares().ticket()) {
+                Ticket ticket = parts.identities().shares().ticket(exchange.transfer())) {
             handle(exchange, requestId, ticket);
         }
     }
@@ -171,7 +172,7 @@ public final class AdminService implements ExchangeHandler {
         Optional<Route> found = routes.find(head.method(), segments);
         found.ifPresent(route -> audit.routed(route, segments));
         if (found.isPresent() && found.get().access().level() == Access.Level.UNSIGNED) {
-            return run(new AdminRequest(found.get(), null, Scope.ACCOUNT, segments, request, ""), audit);
+            return run(new AdminRequest(found.get(), null, Scope.ACCOUNT, segments, request, ""), audit, ticket);
         }
         long now = parts.clock().millis();
         requireNotOfS3(request);
@@ -185,7 +186,7 @@ public final class AdminService implements ExchangeHandler {
         String body =
                 read(ObjectBodies.open(exchange.body(), authentication.payload(), head.headers()), caller, ticket);
         ticket.awaitTurn(caller.identity());
-        return run(new AdminRequest(route, caller, scope, segments, signed, body), audit);
+        return run(new AdminRequest(route, caller, scope, segments, signed, body), audit, ticket);
     }
 
     /**
@@ -204,21 +205,34 @@ public final class AdminService implements ExchangeHandler {
         }
     }
 
-    private static Answer run(AdminRequest request, AuditNotes audit)
+    private static Answer run(AdminRequest request, AuditNotes audit, Ticket ticket)
             throws BackupException, AdminException, RefusedException, RequestException {
         audit.runs(request);
         Object document = request.route().operation().run(request);
         Answer answer = switch (document) {
             case null -> new Answer(204, "", ByteBuffer.allocate(0));
-            case Download download -> new Answer(download.response().status(), "", ByteBuffer.allocate(0), download);
+            case Download download -> beginDownload(download, request.caller(), ticket);
             default -> Answer.json(200, document);
         };
         audit.succeeded(request, answer.status());
         return answer;
     }
 
+    private static Answer beginDownload(Download download, Caller caller, Ticket ticket) throws RequestException {
+        if (download.response().content() instanceof S3Response.Content.Stream(long _, S3Response.Body object)) {
+            try {
+                ticket.download(caller.identity());
+            } catch (RequestException e) {
+                object.close();
+                throw e;
+            }
+        }
+        return new Answer(download.response().status(), "", ByteBuffer.allocate(0), download);
+    }
+
     private static String read(ObjectBody body, Caller caller, Ticket ticket)
             throws AdminException, RequestException, IOException {
+        ticket.expectBody(caller.identity());
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
             if (all.size() + piece.remaining() > MAX_BODY_BYTES) {

@@ -1,6 +1,7 @@
 package io.coffer.gateway.client;
 
 import io.coffer.common.cache.BoundedCache;
+import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.gateway.error.RequestError;
@@ -90,6 +91,11 @@ public final class BucketCache {
             return bucket;
         }
         throw new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", name);
+    }
+
+    /** The tenant of a bucket's owner as it was at most a second ago; empty if it has none. */
+    public String tenantOf(AccountId owner) throws RequestException {
+        return owners.tenantOf(owner);
     }
 
     private @Nullable Bucket recent(BucketName name) {

@@ -59,10 +59,10 @@ public final class Visits {
     }
 
     /** @param maxInFlight requests that are worked on at once; the next one is told SlowDown */
-    public Visits(Parts parts, int maxInFlight) {
+    public Visits(Parts parts, int maxInFlight, RequestPlaces.Owners owners) {
         this.parts = parts;
         this.work = new Semaphore(maxInFlight);
-        this.downloads = new RequestPlaces(DOWNLOADS_PER_REQUEST * maxInFlight);
+        this.downloads = new RequestPlaces(DOWNLOADS_PER_REQUEST * maxInFlight, owners);
     }
 
     /** Whether so many visitors take objects that hardly another one may. */

@@ -190,7 +190,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
         }
     }
 
-    /** The end of the last request, or the start of the connection. */
+    /** When the last answer left, or the start of the connection. */
     long idleSinceNanos() {
         return idleSinceNanos;
     }
@@ -569,6 +569,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
         CurrentExchange open = current;
         if (open != null) {
             open.body().checkTime(nowNanos, mayCut);
+        } else if (output().isSending()) {
+            idleSinceNanos = nowNanos;
         }
         if (output().tooSlow(nowNanos) && output().hasStalled() && mayCut.getAsBoolean()) {
             context.counters().timeouts.increment();

@@ -1,6 +1,7 @@
 package io.coffer.gateway.keystone;
 
 import io.coffer.gateway.audit.AuditEvent;
+import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.http.Exchange;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.identity.Caller;
@@ -43,7 +44,9 @@ record Call(
         return Objects.requireNonNullElse(request.headers().first(name), "").strip();
     }
 
-    Fields body() throws KeystoneException, IOException {
+    /** The call gives up its turn, so that a slow client holds no place in a queue. */
+    Fields body() throws KeystoneException, RequestException, IOException {
+        ticket.expectBody(client(""));
         return Fields.read(exchange.body());
     }
 

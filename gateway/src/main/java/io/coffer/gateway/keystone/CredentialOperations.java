@@ -39,8 +39,6 @@ final class CredentialOperations {
 
     Answer create(Call call) throws KeystoneException, RequestException, IOException {
         Owner owner = authorize(call, "iam:CreateAccessKey", "identity:ec2_create_credential");
-        // A slow client must not hold a place while it sends the body.
-        call.ticket().endTurn();
         String project = call.body().text("tenant_id");
         call.ticket().awaitTurn(owner.caller().identity());
         if (!Logins.isNamed(owner.account(), new Login.Reference(project, ""))) {

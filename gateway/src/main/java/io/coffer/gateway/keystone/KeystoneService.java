@@ -158,7 +158,7 @@ public final class KeystoneService {
         if (route.method().equals("GET")) {
             event.changesNothing();
         }
-        try (Ticket ticket = shares.ticket()) {
+        try (Ticket ticket = shares.ticket(exchange.transfer())) {
             return route.handler().answer(new Call(exchange, request, documents, path, clock.millis(), event, ticket));
         }
     }

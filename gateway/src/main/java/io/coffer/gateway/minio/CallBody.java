@@ -79,7 +79,7 @@ final class CallBody {
 
     /** The call gives up its turn meanwhile, so that a slow client holds no place. */
     private byte[] read() throws MinioException, RequestException, IOException {
-        ticket.endTurn();
+        ticket.expectBody(sender);
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
             if (all.size() + piece.remaining() > MAX_BYTES) {

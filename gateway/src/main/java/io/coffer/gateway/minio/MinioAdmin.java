@@ -158,7 +158,7 @@ public final class MinioAdmin implements ExchangeHandler {
         event.by(request.identity());
         Caller caller = parts.identities().caller(request, "minio");
         Shares shares = parts.identities().shares();
-        try (Ticket ticket = shares.ticket()) {
+        try (Ticket ticket = shares.ticket(exchange.transfer())) {
             ticket.sentBy(caller.identity());
             CallBody body = new CallBody(
                     ObjectBodies.open(exchange.body(), authentication.payload(), head.headers()),

@@ -21,6 +21,7 @@ final class FormBodies {
         RequestBody body = exchange.body();
         requireAllowed(body.length());
         Party client = Party.at(exchange.peer().address().getAddress(), "");
+        ticket.expectBody(client);
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
             requireAllowed((long) all.size() + piece.remaining());

@@ -88,7 +88,7 @@ public final class QueryService {
         Progress progress = new Progress(
                 parts.ids().nextId(), find(api -> api.name().equals(service)).orElse(apis.getFirst()));
         try (Work.Scope scope = new Work(progress.id).enter()) {
-            try (Ticket ticket = parts.shares().ticket()) {
+            try (Ticket ticket = parts.shares().ticket(exchange.transfer())) {
                 byte[] body = FormBodies.read(exchange, ticket);
                 Parameters parameters =
                         Parameters.parse(QueryTraits.query(head), new String(body, StandardCharsets.ISO_8859_1));

@@ -9,6 +9,7 @@ import io.coffer.gateway.share.DocumentMemory;
 import io.coffer.gateway.share.Party;
 import io.coffer.gateway.share.PolicyMemory;
 import io.coffer.gateway.share.RequestPlaces;
+import io.coffer.gateway.share.UploadPlaces;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
@@ -34,13 +35,13 @@ final class Admission {
     private final PolicyMemory policies;
 
     /** @param requests that are worked on at once */
-    Admission(int requests, PolicyMemory policies) {
+    Admission(int requests, PolicyMemory policies, RequestPlaces.Owners owners) {
         this.policies = policies;
         this.work = new Semaphore(requests);
-        this.workOfSenders = new RequestPlaces(requests);
+        this.workOfSenders = new RequestPlaces(requests, owners);
         this.uploads = new UploadPlaces(requests);
         this.forms = new UploadPlaces(Math.max(1, requests / REQUESTS_PER_FORM));
-        this.downloads = new RequestPlaces(DOWNLOADS_PER_REQUEST * requests);
+        this.downloads = new RequestPlaces(DOWNLOADS_PER_REQUEST * requests, owners);
     }
 
     /** Requests that may still begin. */

@@ -1,5 +1,6 @@
 package io.coffer.gateway.share;
 
+import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.request.Identity;
@@ -32,9 +33,18 @@ public record Party(String group, String member) {
     }
 
     public static Party of(Account account) {
-        return account.tenant().isEmpty()
-                ? new Party("account " + account.id().value(), "")
-                : new Party("tenant " + account.tenant(), account.id().value());
+        return new Party(
+                group(account.id(), account.tenant()),
+                account.tenant().isEmpty() ? "" : account.id().value());
+    }
+
+    /** The visitors of all buckets of a tenant are one member of it, so they leave a part of its share to its accounts. */
+    static Party visitorsOf(AccountId owner, String tenant) {
+        return new Party(group(owner, tenant), "visitors");
+    }
+
+    private static String group(AccountId account, String tenant) {
+        return tenant.isEmpty() ? "account " + account.value() : "tenant " + tenant;
     }
 
     /** A client that has not logged in. */

@@ -1,5 +1,6 @@
 package io.coffer.gateway.share;
 
+import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.request.Identity;
@@ -14,6 +15,7 @@ public final class RequestPlaces {
     private final int capacity;
     private final Semaphore common;
     private final SharedBytes reserve;
+    private final Owners owners;
 
     /** One request's place. Close it once. */
     @FunctionalInterface
@@ -24,10 +26,18 @@ public final class RequestPlaces {
         void close();
     }
 
-    public RequestPlaces(int capacity) {
+    /** Tells the tenant of a bucket's owner, or an empty name if it has none. */
+    @FunctionalInterface
+    public interface Owners {
+        String tenantOf(AccountId owner) throws RequestException;
+    }
+
+    /** @param owners asked only when the reserve is needed */
+    public RequestPlaces(int capacity, Owners owners) {
         // A reserve of fewer than four places could not be divided.
         int reserved = capacity / 16 * 4;
         this.capacity = capacity;
+        this.owners = owners;
         this.common = new Semaphore(capacity - reserved);
         this.reserve = new SharedBytes("places", reserved);
     }
@@ -35,13 +45,15 @@ public final class RequestPlaces {
     /**
      * SlowDown if the sender holds its whole share.
      *
-     * @param bucket whose owner anonymous requests are counted for
+     * @param bucket whose owner's tenant anonymous requests are counted for
      */
     public Place take(Identity sender, @Nullable Bucket bucket) throws RequestException {
         if (common.tryAcquire()) {
             return common::release;
         }
-        Party party = Party.of(sender, bucket);
+        Party party = bucket == null || sender instanceof Identity.Signed
+                ? Party.of(sender)
+                : Party.visitorsOf(bucket.owner(), owners.tenantOf(bucket.owner()));
         reserve.take(party, 1);
         return () -> reserve.giveBack(party, 1);
     }

@@ -1,5 +1,6 @@
 package io.coffer.gateway.share;
 
+import io.coffer.gateway.http.BodyTransfer;
 import java.time.Duration;
 import java.util.Map;
 
@@ -14,6 +15,8 @@ import java.util.Map;
  * @param decisions slices of the costly decisions about S3 requests. A request holds its place while it rests, and not while it works
  * @param documents of S3 requests
  * @param callBodies the bodies of calls and logins
+ * @param callUploads calls and logins whose bodies are still arriving
+ * @param callDownloads objects that the admin interface sends
  */
 public record Shares(
         Turns calls,
@@ -24,7 +27,9 @@ public record Shares(
         Turns decisions,
         PolicyMemory policies,
         DocumentMemory documents,
-        DocumentMemory callBodies) {
+        DocumentMemory callBodies,
+        UploadPlaces callUploads,
+        RequestPlaces callDownloads) {
     /** A waiting call keeps its connection, of which a listener has 4,096. */
     private static final int WAITING = 1024;
 
@@ -38,6 +43,9 @@ public record Shares(
 
     private static final long CALL_BODY_BYTES = 16L << 20;
 
+    /** A call that waits for its client keeps its connection, too. */
+    private static final int CALL_TRANSFERS = 256;
+
     public static Shares standard() {
         return new Shares(
                 new Turns("calls", new Turns.Limits(48, 8, WAITING, PATIENCE)),
@@ -48,12 +56,14 @@ public record Shares(
                 new Turns("costly decisions", new Turns.Limits(2, 1, WAITING_REQUESTS, INNER_PATIENCE)),
                 PolicyMemory.ofHeap(),
                 DocumentMemory.ofHeap(),
-                new DocumentMemory(CALL_BODY_BYTES));
+                new DocumentMemory(CALL_BODY_BYTES),
+                new UploadPlaces(CALL_TRANSFERS),
+                new RequestPlaces(CALL_TRANSFERS, _ -> ""));
     }
 
     /** For a call that has just come. */
-    public Ticket ticket() {
-        return new Ticket(this);
+    public Ticket ticket(BodyTransfer body) {
+        return new Ticket(this, body);
     }
 
     public Map<String, Turns.Figures> queueFigures() {

@@ -167,6 +167,7 @@ abstract class AdminFixture {
     String accessKey = "ROOT";
     String secretKey = ROOT_SECRET;
     String sessionToken = "";
+    boolean bodiesComeLate;
 
     @BeforeEach
     void makeRoot() throws Exception {
@@ -192,7 +193,7 @@ abstract class AdminFixture {
                 .sign(request, RequestSigner.UNSIGNED_PAYLOAD, now)
                 .headers();
         FakeExchange exchange = new FakeExchange(method, target, headers, body.getBytes(StandardCharsets.UTF_8));
-        service.handle(exchange);
+        service.handle(bodiesComeLate ? exchange.arriving() : exchange);
         openApi().check(method, target, exchange.status(), exchange.text());
         return exchange;
     }

@@ -3,9 +3,11 @@ package io.coffer.gateway.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.gateway.identity.EntityLimits;
+import io.coffer.gateway.s3.FakeTransfer;
 import io.coffer.gateway.share.FullQueues;
 import io.coffer.gateway.share.Party;
 import io.coffer.gateway.share.Turns;
+import io.coffer.gateway.share.UploadPlaces;
 import org.junit.jupiter.api.Test;
 
 /** The limits that keep one tenant from taking the admin interface from others. */
@@ -28,6 +30,26 @@ final class AdminSharesTest extends TenantsFixture {
         use(lab);
         call("GET whoami");
         assertThat(calls.figures().running()).isZero();
+    }
+
+    @Test
+    void unfinishedBodiesOfOneTenantAreBoundedAndGiveWayToAnother() throws Exception {
+        Key lab = key("'account':'lab'");
+        Key shop = key("'account':'shop'");
+        UploadPlaces places = identities.shares().callUploads();
+        Party full = party("lab");
+        for (int i = 0; i < 256; i++) {
+            assertThat(places.tryEnter(new FakeTransfer(), full)).isTrue();
+        }
+        use(lab);
+        call("GET whoami");
+        bodiesComeLate = true;
+        refused(send("GET whoami"), 503, "SlowDown");
+        use(shop);
+        call("GET whoami");
+        assertThat(places.tryEnter(new FakeTransfer(), full))
+                .as("the place was given back")
+                .isTrue();
     }
 
     @Test

@@ -2,7 +2,9 @@ package io.coffer.gateway.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.gateway.request.Identity;
 import io.coffer.gateway.s3.FakeExchange;
+import io.coffer.gateway.share.RequestPlaces;
 import org.junit.jupiter.api.Test;
 
 final class AdminDownloadTest extends DeliveryFixture {
@@ -21,6 +23,22 @@ final class AdminDownloadTest extends DeliveryFixture {
         has(admin(lab, ONE, "Range", "bytes=3-5"), 206, "345");
         put("a/one.txt", "new");
         has(admin(lab, ONE), 200, "new");
+    }
+
+    @Test
+    void aDownloadTakesAPlaceOfItsTenant() throws Exception {
+        RequestPlaces places = first.identities().shares().callDownloads();
+        Identity sender = new Identity.Signed(
+                first.identities().tenants().findAccount("lab").orElseThrow(), lab.id());
+        for (int i = 1; i < 234; i++) {
+            RequestPlaces.Place _ = places.take(sender, null);
+        }
+        has(admin(lab, ONE), 200, "0123456789");
+
+        RequestPlaces.Place _ = places.take(sender, null);
+
+        says(admin(lab, ONE), 503, "SlowDown");
+        has(admin(ROOT, ONE), 200, "0123456789");
     }
 
     @Test

@@ -234,6 +234,37 @@ class HttpRefusalTest {
     }
 
     @Test
+    void aConnectionIsNotIdleWhileItsAnswerIsBeingSent() throws Exception {
+        String text = "x".repeat(16 << 20);
+        HttpLimits limits = HttpLimits.DEFAULT
+                .withMaxConnections(3)
+                .withHead(new HttpLimits.Head(1000, 2000, 10, Duration.ofSeconds(1)));
+        try (RunningServer server = RunningServer.of(
+                        limits,
+                        exchange -> Handlers.respond(
+                                exchange, 200, exchange.head().target().equals("/long") ? text : ""));
+                RawClient slow = server.connect().send("GET /long HTTP/1.1\r\nHost: x\r\n\r\n");
+                RawClient idle = server.connect().send(NEXT)) {
+            HttpCounters counters = server.server().counters();
+            assertThat(idle.read().status()).isEqualTo(200);
+            await().until(() -> counters.bytesSent() > text.length() && counters.requestsInFlight() == 0);
+            assertThat(idle.get("/").status()).isEqualTo(200);
+            try (RawClient silent = server.connect()) {
+                assertThat(silent.atEnd())
+                        .as("the server has checked its connections")
+                        .isTrue();
+            }
+            try (RawClient third = server.connect().send(NEXT);
+                    RawClient further = server.connect().send(NEXT)) {
+                assertThat(third.read().status()).isEqualTo(200);
+                assertThat(further.read().status()).isEqualTo(200);
+                assertThat(slow.read().body().length).isEqualTo(text.length());
+                assertThat(idle.atEnd()).isTrue();
+            }
+        }
+    }
+
+    @Test
     void oneConnectionTooManyReplacesTheOneThatWasIdleLongest() throws Exception {
         try (RunningServer server = RunningServer.of(HttpLimits.DEFAULT.withMaxConnections(3), Handlers.ECHO);
                 RawClient busy = server.connect();

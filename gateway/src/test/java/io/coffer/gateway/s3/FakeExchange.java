@@ -24,6 +24,7 @@ public class FakeExchange implements Exchange {
     private boolean clientIsGone;
     private Wait beforeBody = () -> {};
     private boolean bodyRead;
+    private boolean arriving;
     private @Nullable ResponseHead answer;
     private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
     private long announced = -1;
@@ -58,6 +59,12 @@ public class FakeExchange implements Exchange {
         return this;
     }
 
+    /** The body has not come together with the head. */
+    public FakeExchange arriving() {
+        arriving = true;
+        return this;
+    }
+
     public FakeExchange gone() {
         clientIsGone = true;
         return this;
@@ -76,7 +83,7 @@ public class FakeExchange implements Exchange {
     @Override
     public BodyTransfer transfer() {
         FakeTransfer arrived = new FakeTransfer();
-        arrived.complete = true;
+        arrived.complete = !arriving;
         return arrived;
     }
 

@@ -3,7 +3,7 @@ package io.coffer.gateway.s3;
 import io.coffer.gateway.http.BodyTransfer;
 
 /** A body's transfer that is in whatever state a test gives it. */
-final class FakeTransfer implements BodyTransfer {
+public final class FakeTransfer implements BodyTransfer {
     boolean complete;
     boolean slow;
     long bytes;

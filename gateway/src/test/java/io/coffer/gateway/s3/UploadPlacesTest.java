@@ -3,6 +3,7 @@ package io.coffer.gateway.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.gateway.share.Party;
+import io.coffer.gateway.share.UploadPlaces;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

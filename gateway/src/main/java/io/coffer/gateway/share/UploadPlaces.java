@@ -1,7 +1,6 @@
-package io.coffer.gateway.s3;
+package io.coffer.gateway.share;
 
 import io.coffer.gateway.http.BodyTransfer;
-import io.coffer.gateway.share.Party;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * newcomer's. Within the account it is the one that has sent least, so that uploads which are far along finish even while the cut ones keep
  * coming back. A tenant with more than half of all places loses even a fast upload to a tenant with less than a sixteenth.
  */
-final class UploadPlaces {
+public final class UploadPlaces {
     private static final int SMALL_SHARE_PARTS = 16;
 
     private final int capacity;
@@ -27,12 +26,12 @@ final class UploadPlaces {
     private final Map<String, Integer> placesByGroup = new HashMap<>();
     private final Map<Party, Integer> placesByMember = new HashMap<>();
 
-    UploadPlaces(int capacity) {
+    public UploadPlaces(int capacity) {
         this.capacity = capacity;
     }
 
     /** Gives the upload a place. Returns false if all are taken and no upload can be cut. */
-    synchronized boolean tryEnter(BodyTransfer upload, Party party) {
+    public synchronized boolean tryEnter(BodyTransfer upload, Party party) {
         if (uploads.size() >= capacity) {
             BodyTransfer victim = findVictim(BodyTransfer::isSlow, rank(party));
             if (victim == null && placesOfGroup(party) < capacity / SMALL_SHARE_PARTS) {
@@ -87,7 +86,7 @@ final class UploadPlaces {
     }
 
     /** Does nothing if the upload has lost its place already. */
-    synchronized void leave(BodyTransfer upload) {
+    public synchronized void leave(BodyTransfer upload) {
         Party party = uploads.remove(upload);
         if (party != null) {
             count(party, -1);
