@@ -55,6 +55,22 @@ final class OperatorsWordTest extends TenantsFixture {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"GET", "POST"})
+    void onlyAnOperatorListsAndCorrectsTheFilesOfASuspendedAccount(String method) {
+        Key dean = dean();
+        group.given().object(group.given().bucket("kept", idOf("lab")), "page.html", 1);
+        group.given().bucket("open", idOf("office"));
+        call("POST accounts/lab/disable");
+        use(dean);
+        refused(send(method + " buckets/kept/website/types"), 403, "AccessDenied");
+        call(method + " buckets/open/website/types");
+
+        use(ROOT_KEY);
+        assertThat(call("GET buckets/kept/website/types").findValuesAsString("key"))
+                .containsExactly("page.html");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"accounts/lab/profile", "buckets/lab-data/profile"})
     void onlyAnOperatorLoosensAGuardThatAnOperatorHasSet(String level) {
         Key dean = dean();

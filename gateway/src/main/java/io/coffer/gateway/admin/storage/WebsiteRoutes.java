@@ -12,6 +12,7 @@ import io.coffer.gateway.admin.route.NamedBuckets;
 import io.coffer.gateway.admin.route.Page;
 import io.coffer.gateway.admin.route.Reach;
 import io.coffer.gateway.admin.route.Route;
+import io.coffer.gateway.admin.route.Scope;
 import io.coffer.gateway.delivery.ObjectServer;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.website.AnonymousVisitors;
@@ -67,8 +68,12 @@ final class WebsiteRoutes {
 
     private Page<WrongTypes.WrongType> types(AdminRequest request, boolean correct)
             throws AdminException, RequestException {
-        WrongTypes.Found found = new WrongTypes(parts.metadata())
-                .search(buckets.allowed(request), request.parameter("after"), request.limit(), correct);
+        Bucket bucket = buckets.allowed(request);
+        if (request.scope() != Scope.CLUSTER && parts.resources().isSuspended(bucket.owner())) {
+            throw AdminException.denied("the account that owns the bucket is disabled");
+        }
+        WrongTypes.Found found =
+                new WrongTypes(parts.metadata()).search(bucket, request.parameter("after"), request.limit(), correct);
         return Page.of(found.files(), found.next());
     }
 }
