@@ -26,6 +26,25 @@ final class UpgradeCommandTest extends AdminCommandFixture {
     }
 
     @Test
+    void theCheckNamesEveryTenantWhoseGuardsMustBeSetAgain() {
+        answers.put("GET /v1/upgrade", "{\"version\":5}");
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"obstacles\":[]}");
+        answers.put("GET /v1/status", "{\"nodes\":1}");
+        answers.put("GET /v1/disks", "{\"items\":[]}");
+        answers.put("GET /v1/accounts", "{\"items\":[]}");
+        answers.put("GET /v1/tenants", "{\"items\":[]}");
+        assertThat(run("upgrade", "check")).isZero();
+        assertThat(out.toString()).contains("changed in 0.3.0: ").doesNotContain("guards");
+
+        answers.put("GET /v1/tenants", """
+                {"items":[{"name":"t1","enabled":true},{"name":"t2","enabled":false}]}""");
+        assertThat(run("upgrade", "check")).isZero();
+        assertThat(out.toString())
+                .contains("changed in 0.3.0: the administrators of the tenants t1, t2 can undo guards")
+                .contains("Set these once more after the upgrade");
+    }
+
+    @Test
     void aServerOfTheFirstReleaseIsCheckedByItsStatus() {
         answers.put("GET /v1/upgrade", "!{\"error\":{\"code\":\"NoSuchPath\",\"message\":\"nothing\"}}");
         answers.put("GET /v1/status", "{\"redundancy\":\"DEGRADED\",\"nodes\":7,\"nodesDown\":1}");
