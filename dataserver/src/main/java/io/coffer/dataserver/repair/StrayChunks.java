@@ -293,6 +293,10 @@ public final class StrayChunks implements RepairStep {
             }
             return true;
         } catch (ChunkException e) {
+            if (e.error() == ChunkError.DISK_FAILED) {
+                // The failed disk is the member's, so the sweep of this one must be repeated.
+                throw new ChunkException(ChunkError.UNAVAILABLE, "disk " + member.disk() + " has failed");
+            }
             if (e.error() != ChunkError.CORRUPT && e.error() != ChunkError.NOT_FOUND) {
                 throw e;
             }

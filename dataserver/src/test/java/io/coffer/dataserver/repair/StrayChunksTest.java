@@ -32,6 +32,7 @@ final class StrayChunksTest {
     private final CrashableFileSystem other = new CrashableFileSystem();
     private OpenStore first;
     private OpenStore second;
+    private LocalChunkStore ofMembers;
     private StrayChunks strays;
     private ClusterMap map;
 
@@ -64,7 +65,8 @@ final class StrayChunksTest {
                 List.of(new Node(OpenStore.NODE, "site/rack/node", ""), new Node(elsewhere, "site/rack/other", "")),
                 disks,
                 List.of(volume));
-        strays = new StrayChunks(OpenStore.NODE, store, node -> Optional.of(store), () -> map);
+        ofMembers = store;
+        strays = new StrayChunks(OpenStore.NODE, store, node -> Optional.of(ofMembers), () -> map);
     }
 
     @AfterEach
@@ -120,6 +122,19 @@ final class StrayChunksTest {
 
         sweep();
 
+        assertThat(first.store.has(first.address(1))).isFalse();
+    }
+
+    @Test
+    void aSweepGoesOnAfterTheDiskOfTheSlotWasAway() throws Exception {
+        first.put(first.address(1), BYTES);
+        second.put(second.address(1), BYTES);
+        ofMembers = new LocalChunkStore(List.of());
+        sweep();
+        assertThat(first.store.has(first.address(1))).isTrue();
+
+        ofMembers = second.store;
+        sweep();
         assertThat(first.store.has(first.address(1))).isFalse();
     }
 
