@@ -246,7 +246,7 @@ public final class Gateway {
         AccountBlocks blocks = new AccountBlocks(metadata, clock);
         this.keys = new KeyStore(metadata, parts.roots(), settings.encryption().region(), clock, parts.secrets());
         ResourceFacts facts = new StoredFacts(metadata, documents, blocks, keys, profiles);
-        Shares shares = Shares.standard();
+        Shares shares = Shares.of(settings.s3().maxConnections(), buckets::tenantOf);
         Authorizer authorizer = new Authorizer(facts, shares);
         this.rootKeys = new RootKeyWatch(parts.roots(), Ticker.SYSTEM);
         this.rewraps = new KeyRewraps(new KeyRewraps.Parts(
@@ -373,6 +373,7 @@ public final class Gateway {
                 new Visits(
                         new Visits.Parts(ids, parts.observer(), accessLogs, audit, clock),
                         settings.s3().maxInFlight(),
+                        shares,
                         buckets::tenantOf),
                 new CrossOrigin(documents),
                 new ObjectServer(cache));

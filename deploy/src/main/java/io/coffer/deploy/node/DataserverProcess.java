@@ -45,6 +45,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,14 +105,21 @@ final class DataserverProcess implements RoleProcess {
             metadata.watch().listen(map -> server.dismiss(map.removed().keySet()));
             server.dismiss(metadata.watch().current().removed().keySet());
             opened.add(() -> server.drain(DRAIN_TIMEOUT));
+            // A report on a disk before its registration would hide how long the disk was away.
+            AtomicBoolean registered = new AtomicBoolean();
             opened.add(HeartbeatSender.start(
                             metadata,
                             millis -> new Heartbeat(
-                                    self.id(), data.disks(), millis, KnownVersions.OWN, Optional.of(self)),
+                                    self.id(),
+                                    registered.get() ? data.disks() : List.of(),
+                                    millis,
+                                    KnownVersions.OWN,
+                                    Optional.of(self)),
                             clock,
                             surroundings.dismissal()::tell))
                     .awaitAnswer();
             opened.add(Presence.register(self, metadata.watch()::current, () -> register(registration, self)));
+            registered.set(true);
             RunningRepair repair = opened.add(data.startRepair(
                     node.identity().node(),
                     stores,

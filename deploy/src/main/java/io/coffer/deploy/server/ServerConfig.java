@@ -204,6 +204,7 @@ public record ServerConfig(
             return S3Settings.DEFAULT
                     .withBaseDomains(domains)
                     .withMaxInFlight(maxRequests)
+                    .withMaxConnections(maxConnections)
                     .withCorsOrigins(corsOrigins);
         }
 

@@ -19,6 +19,7 @@ import io.coffer.gateway.s3.RequestIds;
 import io.coffer.gateway.s3.RequestObserver;
 import io.coffer.gateway.s3.operation.S3Response;
 import io.coffer.gateway.share.RequestPlaces;
+import io.coffer.gateway.share.Shares;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
@@ -41,6 +42,7 @@ public final class Visits {
     private final Parts parts;
     private final Semaphore work;
     private final RequestPlaces downloads;
+    private final RequestPlaces connections;
 
     /** What the pipeline stands on. */
     public record Parts(RequestIds ids, RequestObserver observer, AccessLog log, AuditLog audit, InstantSource clock) {}
@@ -59,7 +61,8 @@ public final class Visits {
     }
 
     /** @param maxInFlight requests that are worked on at once; the next one is told SlowDown */
-    public Visits(Parts parts, int maxInFlight, RequestPlaces.Owners owners) {
+    public Visits(Parts parts, int maxInFlight, Shares shares, RequestPlaces.Owners owners) {
+        this.connections = shares.connections();
         this.parts = parts;
         this.work = new Semaphore(maxInFlight);
         this.downloads = new RequestPlaces(DOWNLOADS_PER_REQUEST * maxInFlight, owners);
@@ -81,8 +84,10 @@ public final class Visits {
         try (Work.Scope scope = new Work(visit.id()).enter()) {
             S3Response response = answer(visit, answerer, errors);
             RequestPlaces.Place download = RequestPlaces.Place.NONE;
+            RequestPlaces.Place connection = RequestPlaces.Place.NONE;
             if (response.content() instanceof S3Response.Content.Stream(long _, S3Response.Body object)) {
                 try {
+                    connection = connections.take(Identity.ANONYMOUS, visit.bucket());
                     download = downloads.take(Identity.ANONYMOUS, visit.bucket());
                 } catch (RequestException e) {
                     object.close();
@@ -96,6 +101,7 @@ public final class Visits {
                 LOG.debug("the answer to a visitor broke off", e);
             } finally {
                 download.close();
+                connection.close();
                 observe(host, visit, response.status(), sent, System.nanoTime() - start);
             }
         }

@@ -9,6 +9,7 @@ import io.coffer.gateway.share.DocumentMemory;
 import io.coffer.gateway.share.Party;
 import io.coffer.gateway.share.PolicyMemory;
 import io.coffer.gateway.share.RequestPlaces;
+import io.coffer.gateway.share.Shares;
 import io.coffer.gateway.share.UploadPlaces;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +33,11 @@ final class Admission {
     private final UploadPlaces forms;
     private final UploadPlaces uploads;
     private final RequestPlaces downloads;
-    private final PolicyMemory policies;
+    private final Shares shares;
 
     /** @param requests that are worked on at once */
-    Admission(int requests, PolicyMemory policies, RequestPlaces.Owners owners) {
-        this.policies = policies;
+    Admission(int requests, Shares shares, RequestPlaces.Owners owners) {
+        this.shares = shares;
         this.work = new Semaphore(requests);
         this.workOfSenders = new RequestPlaces(requests, owners);
         this.uploads = new UploadPlaces(requests);
@@ -69,6 +70,7 @@ final class Admission {
         /** A place in {@link #workOfSenders} or {@link #downloads}. */
         private RequestPlaces.Place share = RequestPlaces.Place.NONE;
 
+        private RequestPlaces.Place connection = RequestPlaces.Place.NONE;
         private Identity sender = Identity.ANONYMOUS;
         private @Nullable Bucket bucket;
 
@@ -91,7 +93,7 @@ final class Admission {
         /** The request keeps the policies of its sender in memory from now on. */
         void sentBy(Identity sender) throws RequestException {
             PolicyMemory.Lease before = ofSender;
-            ofSender = policies.hold(sender);
+            ofSender = shares.policies().hold(sender);
             before.close();
             this.sender = sender;
         }
@@ -99,6 +101,8 @@ final class Admission {
         /** The request counts towards its sender's share from now on. An anonymous request counts for the owner of the bucket. */
         void isFor(@Nullable Bucket bucket) throws RequestException {
             this.bucket = bucket;
+            leaveConnection();
+            connection = shares.connections().take(sender, bucket);
             if (working) {
                 leaveShare();
                 share = workOfSenders.take(sender, bucket);
@@ -149,6 +153,7 @@ final class Admission {
         @Override
         public void close() {
             leave();
+            leaveConnection();
             holds(null);
             ofSender.close();
             ofSender = PolicyMemory.Lease.NONE;
@@ -164,6 +169,11 @@ final class Admission {
                 work.release();
             }
             leaveShare();
+        }
+
+        private void leaveConnection() {
+            connection.close();
+            connection = RequestPlaces.Place.NONE;
         }
 
         private void leaveShare() {

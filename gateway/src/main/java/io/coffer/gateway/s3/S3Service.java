@@ -133,7 +133,7 @@ public final class S3Service implements ExchangeHandler {
         this.observer = parts.observer();
         this.audit = new S3Audit(parts.audit());
         this.accessLog = new S3AccessLog(parts.accessLog(), parts.buckets(), parts.access());
-        this.admission = new Admission(settings.maxInFlight(), parts.shares().policies(), parts.buckets()::tenantOf);
+        this.admission = new Admission(settings.maxInFlight(), parts.shares(), parts.buckets()::tenantOf);
         this.bodies = new BodyPolicies(parts.shares().documents());
     }
 

@@ -8,8 +8,8 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The places of requests whose sender is known. Three quarters go to any request without a lock. The last quarter is divided like
- * {@link SharedBytes}, so one tenant always leaves a sixteenth of all places to the others. Thread-safe.
+ * The places of requests whose sender is known. The first ones go to any request without a lock. The rest are a reserve, which is divided
+ * like {@link SharedBytes}, so one tenant always leaves a quarter of it to the others. Thread-safe.
  */
 public final class RequestPlaces {
     private final int capacity;
@@ -32,10 +32,15 @@ public final class RequestPlaces {
         String tenantOf(AccountId owner) throws RequestException;
     }
 
-    /** @param owners asked only when the reserve is needed */
+    /** Places with a reserve of a quarter. */
     public RequestPlaces(int capacity, Owners owners) {
+        this(capacity, 1, owners);
+    }
+
+    /** @param owners asked only when the reserve is needed */
+    RequestPlaces(int capacity, int reservedQuarters, Owners owners) {
         // A reserve of fewer than four places could not be divided.
-        int reserved = capacity / 16 * 4;
+        int reserved = capacity / 16 * 4 * reservedQuarters;
         this.capacity = capacity;
         this.owners = owners;
         this.common = new Semaphore(capacity - reserved);

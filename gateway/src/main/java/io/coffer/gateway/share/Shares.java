@@ -1,6 +1,7 @@
 package io.coffer.gateway.share;
 
 import io.coffer.gateway.http.BodyTransfer;
+import io.coffer.gateway.http.HttpLimits;
 import java.time.Duration;
 import java.util.Map;
 
@@ -17,6 +18,7 @@ import java.util.Map;
  * @param callBodies the bodies of calls and logins
  * @param callUploads calls and logins whose bodies are still arriving
  * @param callDownloads objects that the admin interface sends
+ * @param connections requests of all protocols whose sender is known. The limits of single kinds add up to more than a listener has
  */
 public record Shares(
         Turns calls,
@@ -29,9 +31,15 @@ public record Shares(
         DocumentMemory documents,
         DocumentMemory callBodies,
         UploadPlaces callUploads,
-        RequestPlaces callDownloads) {
-    /** A waiting call keeps its connection, of which a listener has 4,096. */
+        RequestPlaces callDownloads,
+        RequestPlaces connections) {
     private static final int WAITING = 1024;
+
+    /** Logins, forms and the bodies of unknown senders must fit into the connections that one tenant leaves. */
+    private static final int WAITING_LOGINS = 256;
+
+    /** One tenant leaves 768 of the default 4,096 connections. */
+    private static final int RESERVED_QUARTERS_OF_CONNECTIONS = 3;
 
     /** A waiting S3 request keeps its place among those under way, of which there are 2,048. */
     private static final int WAITING_REQUESTS = 256;
@@ -46,10 +54,15 @@ public record Shares(
     /** A call that waits for its client keeps its connection, too. */
     private static final int CALL_TRANSFERS = 256;
 
+    /** For the default number of connections, and without tenants of visitors. */
     public static Shares standard() {
+        return of(HttpLimits.DEFAULT.maxConnections(), _ -> "");
+    }
+
+    public static Shares of(int connections, RequestPlaces.Owners owners) {
         return new Shares(
                 new Turns("calls", new Turns.Limits(48, 8, WAITING, PATIENCE)),
-                new Turns("logins", new Turns.Limits(64, 16, WAITING, PATIENCE)),
+                new Turns("logins", new Turns.Limits(64, 16, WAITING_LOGINS, PATIENCE)),
                 new Turns("passwords", new Turns.Limits(2, 1, WAITING, INNER_PATIENCE)),
                 new Turns("sealed bodies", new Turns.Limits(1, 1, WAITING, INNER_PATIENCE)),
                 new Turns("simulations", new Turns.Limits(2, 1, WAITING, INNER_PATIENCE)),
@@ -58,7 +71,8 @@ public record Shares(
                 DocumentMemory.ofHeap(),
                 new DocumentMemory(CALL_BODY_BYTES),
                 new UploadPlaces(CALL_TRANSFERS),
-                new RequestPlaces(CALL_TRANSFERS, _ -> ""));
+                new RequestPlaces(CALL_TRANSFERS, owners),
+                new RequestPlaces(connections, RESERVED_QUARTERS_OF_CONNECTIONS, owners));
     }
 
     /** For a call that has just come. */

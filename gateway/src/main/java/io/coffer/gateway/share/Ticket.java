@@ -16,6 +16,7 @@ public final class Ticket implements AutoCloseable {
     private final BodyTransfer transfer;
     private boolean receiving;
     private RequestPlaces.Place download = RequestPlaces.Place.NONE;
+    private RequestPlaces.Place connection = RequestPlaces.Place.NONE;
     private PolicyMemory.Lease policies = PolicyMemory.Lease.NONE;
     private DocumentMemory.@Nullable Share body;
     private Turns.@Nullable Turn turn;
@@ -25,9 +26,10 @@ public final class Ticket implements AutoCloseable {
         this.transfer = transfer;
     }
 
-    /** Names the sender, whose policies count from now on. Call it at most once. SlowDown if there is no memory for them. */
+    /** Names the sender, whose connection and policies count from now on. Call it at most once. SlowDown if it has its whole share of either. */
     public void sentBy(Identity sender) throws RequestException {
         if (!isOperator(sender)) {
+            connection = shares.connections().take(sender, null);
             policies = shares.policies().hold(sender);
         }
     }
@@ -108,6 +110,8 @@ public final class Ticket implements AutoCloseable {
         endTurn();
         download.close();
         download = RequestPlaces.Place.NONE;
+        connection.close();
+        connection = RequestPlaces.Place.NONE;
         policies.close();
         policies = PolicyMemory.Lease.NONE;
         if (body != null) {

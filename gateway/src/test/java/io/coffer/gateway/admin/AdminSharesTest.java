@@ -1,8 +1,11 @@
 package io.coffer.gateway.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.identity.EntityLimits;
+import io.coffer.gateway.request.Identity;
 import io.coffer.gateway.s3.FakeTransfer;
 import io.coffer.gateway.share.FullQueues;
 import io.coffer.gateway.share.Party;
@@ -50,6 +53,24 @@ final class AdminSharesTest extends TenantsFixture {
         assertThat(places.tryEnter(new FakeTransfer(), full))
                 .as("the place was given back")
                 .isTrue();
+    }
+
+    @Test
+    void aTenantThatHoldsItsShareOfTheConnectionsCannotCall() throws Exception {
+        Key lab = key("'account':'lab'");
+        Key shop = key("'account':'shop'");
+        Identity.Signed holder =
+                identities.credentials().find(lab.id()).orElseThrow().identity();
+        assertThatThrownBy(() -> {
+                    for (int i = 0; i < 4096; i++) {
+                        identities.shares().connections().take(holder, null);
+                    }
+                })
+                .isInstanceOf(RequestException.class);
+        use(lab);
+        refused(send("GET whoami"), 503, "SlowDown");
+        use(shop);
+        call("GET whoami");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.gateway.accesslog.AccessLog;
 import io.coffer.gateway.audit.AuditEvent;
 import io.coffer.gateway.auth.AuthFixture;
 import io.coffer.gateway.auth.AuthSettings;
@@ -29,6 +30,7 @@ import io.coffer.gateway.request.Request;
 import io.coffer.gateway.s3.operation.Operation;
 import io.coffer.gateway.s3.operation.OperationSpec;
 import io.coffer.gateway.s3.operation.S3Response;
+import io.coffer.gateway.share.Shares;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.io.IOException;
 import java.time.Duration;
@@ -119,7 +121,9 @@ final class PipelineFixture implements AutoCloseable {
                         new BucketDocuments(metadata),
                         SwitchSource.of(() -> switches),
                         observed::add,
-                        audited::add),
+                        audited::add,
+                        AccessLog.NONE,
+                        Shares.of(settings.maxConnections(), _ -> "")),
                 operations);
     }
 

@@ -25,8 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** One customer cannot take all places of a gateway's S3 requests. */
 final class TenantSharesTest {
-    private static final int PLACES = 32;
-
     @AutoClose
     private final PipelineFixture fixture = new PipelineFixture();
 
@@ -39,9 +37,10 @@ final class TenantSharesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 30", "true, 60"})
-    void aCustomerLeavesASixteenthOfThePlacesToOthers(boolean download, int share) throws InterruptedException {
-        fixture.settings = fixture.settings.withMaxInFlight(PLACES);
+    @CsvSource({"false, 32, 4096, 30", "true, 32, 4096, 60", "true, 1024, 64, 52"})
+    void aCustomerLeavesPlacesAndConnectionsToOthers(boolean download, int places, int connections, int share)
+            throws InterruptedException {
+        fixture.settings = fixture.settings.withMaxInFlight(places).withMaxConnections(connections);
         S3Service service = fixture.service(List.of(new Operation() {
             @Override
             public OperationSpec spec() {
@@ -73,7 +72,7 @@ final class TenantSharesTest {
             request.join();
         }
         assertThat(get(service, PipelineFixture.mine(), "/mine/k")).isEqualTo(200);
-        assertThat(service.availablePermits()).isEqualTo(PLACES);
+        assertThat(service.availablePermits()).isEqualTo(places);
     }
 
     private static S3Response.Body body(Runnable work) {
