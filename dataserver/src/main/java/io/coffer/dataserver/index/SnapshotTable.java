@@ -25,6 +25,9 @@ final class SnapshotTable implements IndexTable {
 
     private final FileSystem files;
 
+    /** Orders the flushes. Lookups go on during a flush, as they do in RocksDB. */
+    private final Object flushing = new Object();
+
     /** Guarded by this. */
     private final TreeMap<byte[], byte[]> entries = new TreeMap<>(Arrays::compareUnsigned);
 
@@ -101,25 +104,31 @@ final class SnapshotTable implements IndexTable {
     }
 
     @Override
-    public synchronized void flush() throws IndexException {
-        requireOpen();
-        try {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            DataOutputStream out = new DataOutputStream(bytes);
-            out.writeInt(entries.size());
-            for (Map.Entry<byte[], byte[]> entry : entries.entrySet()) {
-                out.writeInt(entry.getKey().length);
-                out.write(entry.getKey());
-                out.writeInt(entry.getValue().length);
-                out.write(entry.getValue());
+    public void flush() throws IndexException {
+        synchronized (flushing) {
+            try {
+                files.replace(FILE, snapshot());
+            } catch (IOException e) {
+                throw failure("write", e);
             }
-            CRC32C crc = new CRC32C();
-            crc.update(bytes.toByteArray());
-            out.writeInt((int) crc.getValue());
-            files.replace(FILE, bytes.toByteArray());
-        } catch (IOException e) {
-            throw failure("write", e);
         }
+    }
+
+    private synchronized byte[] snapshot() throws IOException {
+        requireOpen();
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        DataOutputStream out = new DataOutputStream(bytes);
+        out.writeInt(entries.size());
+        for (Map.Entry<byte[], byte[]> entry : entries.entrySet()) {
+            out.writeInt(entry.getKey().length);
+            out.write(entry.getKey());
+            out.writeInt(entry.getValue().length);
+            out.write(entry.getValue());
+        }
+        CRC32C crc = new CRC32C();
+        crc.update(bytes.toByteArray());
+        out.writeInt((int) crc.getValue());
+        return bytes.toByteArray();
     }
 
     private static IndexException failure(String what, IOException e) {

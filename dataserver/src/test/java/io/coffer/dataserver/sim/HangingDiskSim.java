@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Suite.QUICK)
 final class HangingDiskSim {
     private static final int SEEDS = 40;
-    private static final long[] ONCE_FAILED = {};
+    private static final long[] ONCE_FAILED = {25};
 
     private final InterleavingLoader loader =
             new InterleavingLoader("io.coffer.dataserver", HangingLife.class.getPackageName());
