@@ -144,13 +144,17 @@ public final class LocalDisk implements AutoCloseable {
         return table.pollLost();
     }
 
-    /** Continues a segment that isn't full, or fills the pool with it if it is free; only before the start. */
+    /**
+     * Continues a segment that isn't full, or fills the pool with it if it is free; only before the start. Only a record proves that the header
+     * is durable: after a failed sync it is still read from the page cache. So a segment without one is left to be formatted again.
+     */
     public void reopen(Segment segment) {
         if (segment.phase() == Segment.Phase.FREE) {
             table.pool(segment);
         } else if (segment.phase() == Segment.Phase.FULL
                 && !segment.isLost()
                 && segment.kind() == SegmentHeader.Kind.DATA
+                && segment.tail() > SegmentHeader.RECORDS_START
                 && segment.tail() < segment.size()) {
             segment.open(openSegments.adopt(segment));
         }
