@@ -124,13 +124,14 @@ public final class StoreProcess implements AutoCloseable {
 
     /** {@code kill -9}. */
     public void kill() {
-        process.destroyForcibly();
+        process.toHandle().destroyForcibly();
         awaitEnd(Duration.ofSeconds(30));
     }
 
     /** SIGTERM; returns the exit code. */
     public int stop() {
-        process.destroy();
+        // Process.destroy would close the output before its end has been read.
+        process.toHandle().destroy();
         return awaitEnd(Duration.ofSeconds(60));
     }
 

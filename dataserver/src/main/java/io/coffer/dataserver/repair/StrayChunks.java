@@ -163,6 +163,7 @@ public final class StrayChunks implements RepairStep {
         followEpochs(map, disks);
         left.addAll(unfinished);
         unfinished.clear();
+
         for (Slot before : slots) {
             if (!now.contains(before)) {
                 leave(map, before.place());
@@ -300,8 +301,7 @@ public final class StrayChunks implements RepairStep {
             if (e.error() != ChunkError.CORRUPT && e.error() != ChunkError.NOT_FOUND) {
                 throw e;
             }
-            // The member in the slot reports the damage. This is repeated with each sweep.
-            LOG.debug(
+            LOG.warn(
                     "extent {} stays where its volume was, as it can't be read where it is: {}",
                     chunk.extent(),
                     e.getMessage());

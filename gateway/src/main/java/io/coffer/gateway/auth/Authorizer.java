@@ -24,7 +24,6 @@ import io.coffer.gateway.request.Target;
 import io.coffer.gateway.share.PolicyMemory;
 import io.coffer.gateway.share.Shares;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,12 +48,6 @@ public final class Authorizer implements AccessCheck {
             "s3:PutBucketOwnershipControls",
             "s3:PutBucketVersioning",
             "s3:TagResource");
-
-    /** A denial of S3's action on the tags of a bucket also holds for S3 Control's, which most policies do not name. */
-    private static final Map<String, String> S3_COUNTERPARTS = Map.of(
-            "s3:ListTagsForResource", "s3:GetBucketTagging",
-            "s3:TagResource", "s3:PutBucketTagging",
-            "s3:UntagResource", "s3:PutBucketTagging");
 
     private static final String LIST_BUCKETS = "s3:ListAllMyBuckets";
     private static final ConditionKey ACCESSIBLE_ONLY =
@@ -199,14 +192,6 @@ public final class Authorizer implements AccessCheck {
             Verdict verdict = Evaluator.decide(question, identity.rights(), rules);
             if (!verdict.isAllowed()) {
                 return new Decision.Refused(verdict::why);
-            }
-            String counterpart = request.request().isControlCall() ? S3_COUNTERPARTS.get(action) : null;
-            if (counterpart != null) {
-                Verdict ofS3 = Evaluator.decide(
-                        new Question(identity.principal(), counterpart, resource, facts), identity.rights(), rules);
-                if (ofS3.outcome() == Verdict.Outcome.EXPLICIT_DENY) {
-                    return new Decision.Refused(ofS3::why);
-                }
             }
         }
         return new Decision.Allowed(facts.permit());

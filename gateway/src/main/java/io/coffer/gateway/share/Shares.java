@@ -41,7 +41,7 @@ public record Shares(
     /** One tenant leaves 768 of the default 4,096 connections. */
     private static final int RESERVED_QUARTERS_OF_CONNECTIONS = 3;
 
-    /** A waiting S3 request keeps its place among those under way, of which there are 2,048. */
+    /** A waiting S3 request keeps its place among those under way. */
     private static final int WAITING_REQUESTS = 256;
 
     /** Below the time for which clients wait for an answer, also for a call that waits in two queues. */

@@ -25,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
@@ -104,11 +105,29 @@ final class BucketDocumentsTest {
                 documents.find(one, DocumentKind.CORS, BucketPolicy.class, content -> policy);
             }
         }
-        assertThat(group.calls()).hasSizeGreaterThan(buckets);
+        assertThat(group.calls())
+                .as("more than one call for each document and one for their owner")
+                .hasSizeGreaterThan(buckets + 1);
+    }
+
+    @Test
+    void theDocumentsOfOneAccountDoNotPushOutThoseOfAnother() throws RequestException {
+        assertThatOthersKeepTheirDocuments(_ -> OWNER);
     }
 
     @Test
     void theDocumentsOfOneTenantDoNotPushOutThoseOfAnother() throws RequestException {
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.IDENTITIES));
+        group.tell(new IdentityCommand.PutTenant(new Tenant("mall", "", true, 0), true));
+        assertThatOthersKeepTheirDocuments(i -> {
+            AccountId id = new AccountId("%012d".formatted(100 + i));
+            group.tell(new AccountCommand.CreateAccount(id, "%064d".formatted(i), "of-mall-" + i, "", false, "mall"));
+            return id;
+        });
+    }
+
+    /** Reads twice as many large documents as the cache holds, each in a bucket of the owner for its number. */
+    private void assertThatOthersKeepTheirDocuments(IntFunction<AccountId> owners) throws RequestException {
         List<Bucket> others = IntStream.range(0, 50)
                 .mapToObj(i -> store(
                         group.given().bucket("a" + i, new AccountId("000000000002")), ByteBuffer.allocate(64 << 10)))
@@ -116,12 +135,8 @@ final class BucketDocumentsTest {
         for (Bucket one : others) {
             find(one);
         }
-        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.IDENTITIES));
-        group.tell(new IdentityCommand.PutTenant(new Tenant("mall", "", true, 0), true));
         for (int i = 0; i < 2 * (BucketDocuments.MAX_BYTES >> 20); i++) {
-            AccountId id = new AccountId("%012d".formatted(100 + i));
-            group.tell(new AccountCommand.CreateAccount(id, "%064d".formatted(i), "of-mall-" + i, "", false, "mall"));
-            find(store(group.given().bucket("b" + i, id), ByteBuffer.allocate(1 << 20)));
+            find(store(group.given().bucket("b" + i, owners.apply(i)), ByteBuffer.allocate(1 << 20)));
         }
         parsed = 0;
         for (Bucket one : others) {

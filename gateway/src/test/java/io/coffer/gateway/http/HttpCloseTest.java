@@ -72,6 +72,7 @@ class HttpCloseTest {
     void aRefusedConnectionIsNotReset() throws Exception {
         try (RunningServer server = RunningServer.of(HttpLimits.DEFAULT.withMaxConnections(1), Handlers.ECHO);
                 RawClient first = server.connect()) {
+            assertThat(first.get("/").status()).isEqualTo(200);
             RunningServer.occupy(server.server(), first);
             try (RawClient second = server.connect()) {
                 assertThat(second.read().status()).isEqualTo(503);

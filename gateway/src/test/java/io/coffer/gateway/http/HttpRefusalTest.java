@@ -221,6 +221,8 @@ class HttpRefusalTest {
         try (RunningServer server = RunningServer.of(HttpLimits.DEFAULT.withMaxConnections(2), Handlers.ECHO);
                 RawClient first = server.connect();
                 RawClient second = server.connect()) {
+            assertThat(first.get("/").status()).isEqualTo(200);
+            assertThat(second.get("/").status()).isEqualTo(200);
             RunningServer.occupy(server.server(), first, second);
             try (RawClient third = server.connect()) {
                 RawClient.Response refusal = third.read();
@@ -230,6 +232,7 @@ class HttpRefusalTest {
             }
             assertThat(server.server().counters().connectionsRefused()).isEqualTo(1);
             assertThat(first.send("x").read().status()).isEqualTo(200);
+            assertThat(first.get("/").status()).isEqualTo(200);
         }
     }
 

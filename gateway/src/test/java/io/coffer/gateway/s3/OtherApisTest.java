@@ -79,20 +79,6 @@ final class OtherApisTest {
     }
 
     @Test
-    void aDenialOfTheActionOfS3HoldsToo() {
-        String policy = """
-                {"Statement":{"Effect":"Deny","Principal":"*","Action":"s3:%s","Resource":"arn:aws:s3:::photos"}}""";
-        add(tag("a", "1"));
-        owner.ok("PUT", "/photos?policy", policy.formatted("PutBucketTagging"));
-        assertRefused(403, "AccessDenied", add(tag("b", "2")));
-        assertRefused(403, "AccessDenied", owner.send("DELETE", TAGS + "?tagKeys=a", "", ACCOUNT, id));
-        assertThat(listed()).contains("<Tags>" + tag("a", "1") + "</Tags>");
-
-        owner.ok("PUT", "/photos?policy", policy.formatted("GetBucketTagging"));
-        assertRefused(403, "AccessDenied", owner.send("GET", TAGS, "", ACCOUNT, id));
-    }
-
-    @Test
     void aMissingPermissionIsNamedInTheWordsThatTerraformKnows() {
         FakeExchange answer = store.newAccount("stranger").send("GET", TAGS, "", ACCOUNT, id);
         assertRefused(403, "AccessDenied", answer);

@@ -149,10 +149,10 @@ class HangingDiskIT {
         }
     }
 
-    /** The number of directories that have all metadata, according to the record in one of them. */
+    /** The number of directories that have all metadata, according to the record in one of them. Its last word is a checksum. */
     private static int completeCopies(Path directory) throws IOException {
         String members = Files.readAllLines(directory.resolve("meta/copies")).getLast();
-        return (int) members.chars().filter(letter -> letter == ' ').count();
+        return members.substring("members: ".length()).split(" ").length - 1;
     }
 
     private static void awaitOutput(StoreProcess store, String text) {
