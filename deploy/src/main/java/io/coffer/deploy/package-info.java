@@ -1,4 +1,8 @@
-/** The launcher: wires the servers into processes, and the command line. */
+/**
+ * The launcher: wires the servers into processes, and the command line.
+ *
+ * <p>May use: picocli, Jackson.
+ */
 @NullMarked
 package io.coffer.deploy;
 

@@ -1,4 +1,8 @@
-/** Wiring by constructor calls, configuration. */
+/**
+ * Wiring by constructor calls, configuration.
+ *
+ * <p>May use: gRPC.
+ */
 @NullMarked
 package io.coffer.metaserver;
 

@@ -1,4 +1,8 @@
-/** Generated protobuf messages and gRPC stubs: what the processes say to one another. */
+/**
+ * Generated protobuf messages and gRPC stubs: what the processes say to one another.
+ *
+ * <p>May use: protobuf, gRPC.
+ */
 @NullMarked
 package io.coffer.proto;
 

@@ -1,4 +1,8 @@
-/** The cluster map: nodes, disks, volumes and their members. */
+/**
+ * The cluster map: nodes, disks, volumes and their members.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.common.cluster;
 

@@ -1,4 +1,8 @@
-/** What all conversions to and from protobuf messages share: identifiers, byte fields and parsing. */
+/**
+ * What all conversions to and from protobuf messages share: identifiers, byte fields and parsing.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.common.codec;
 

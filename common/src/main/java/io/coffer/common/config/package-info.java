@@ -1,4 +1,8 @@
-/** loads one file plus environment into records; refuses unknown keys */
+/**
+ * loads one file plus environment into records; refuses unknown keys
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.common.config;
 

@@ -1,4 +1,8 @@
-/** the file-system seam: real, crashable in memory, fault-injecting */
+/**
+ * the file-system seam: real, crashable in memory, fault-injecting
+ *
+ * <p>May use: java.nio.file.
+ */
 @NullMarked
 package io.coffer.common.io;
 

@@ -1,4 +1,8 @@
-/** Lifecycle rules of buckets: what they let go of, and when. */
+/**
+ * Lifecycle rules of buckets: what they let go of, and when.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.common.lifecycle;
 

@@ -1,4 +1,8 @@
-/** Channels, TLS, deadlines. */
+/**
+ * Channels, TLS, deadlines.
+ *
+ * <p>May use: gRPC, protobuf, Bouncy Castle, Netty.
+ */
 @NullMarked
 package io.coffer.common.rpc;
 

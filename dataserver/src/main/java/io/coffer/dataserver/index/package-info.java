@@ -1,4 +1,8 @@
-/** Where each chunk is; rebuildable; the only user of RocksDB here. */
+/**
+ * Where each chunk is; rebuildable; the only user of RocksDB here.
+ *
+ * <p>May use: RocksDB.
+ */
 @NullMarked
 package io.coffer.dataserver.index;
 

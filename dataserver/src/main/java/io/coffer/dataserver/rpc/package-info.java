@@ -1,4 +1,8 @@
-/** Chunk services over the framed protocol: admission, deadlines, conversion. */
+/**
+ * Chunk services over the framed protocol: admission, deadlines, conversion.
+ *
+ * <p>May use: Netty, protobuf.
+ */
 @NullMarked
 package io.coffer.dataserver.rpc;
 

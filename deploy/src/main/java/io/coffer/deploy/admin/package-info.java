@@ -1,4 +1,8 @@
-/** The commands {@code coffer admin …}: a client of the admin interface. */
+/**
+ * The commands {@code coffer admin …}: a client of the admin interface.
+ *
+ * <p>May use: picocli, Jackson.
+ */
 @NullMarked
 package io.coffer.deploy.admin;
 

@@ -1,4 +1,8 @@
-/** Makes backups and reads them for a restore, in directories and in buckets of any S3 endpoint. */
+/**
+ * Makes backups and reads them for a restore, in directories and in buckets of any S3 endpoint.
+ *
+ * <p>May use: picocli.
+ */
 @NullMarked
 package io.coffer.deploy.backup;
 

@@ -1,4 +1,8 @@
-/** A load generator for any S3 endpoint. */
+/**
+ * A load generator for any S3 endpoint.
+ *
+ * <p>May use: picocli, Jackson.
+ */
 @NullMarked
 package io.coffer.deploy.bench;
 

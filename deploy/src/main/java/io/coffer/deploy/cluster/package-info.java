@@ -1,4 +1,8 @@
-/** A cluster of separate processes on this host, started and stopped by one command. */
+/**
+ * A cluster of separate processes on this host, started and stopped by one command.
+ *
+ * <p>May use: picocli, Jackson.
+ */
 @NullMarked
 package io.coffer.deploy.cluster;
 

@@ -1,4 +1,8 @@
-/** Imports the users, keys, policies and bucket settings that MinIO exports, as a client of the S3 address. */
+/**
+ * Imports the users, keys, policies and bucket settings that MinIO exports, as a client of the S3 address.
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.deploy.minio;
 

@@ -1,4 +1,8 @@
-/** Wires the servers into processes: configuration, start, readiness, stop. */
+/**
+ * Wires the servers into processes: configuration, start, readiness, stop.
+ *
+ * <p>May use: picocli.
+ */
 @NullMarked
 package io.coffer.deploy.server;
 

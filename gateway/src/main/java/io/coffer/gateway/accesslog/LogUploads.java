@@ -18,6 +18,7 @@ import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.object.BucketLister;
 import io.coffer.gateway.object.ObjectWriter;
 import io.coffer.gateway.object.StoredBody;
+import io.coffer.gateway.object.WriteEncryption;
 import io.coffer.gateway.payload.BodyDigests;
 import io.coffer.gateway.payload.ObjectBody;
 import io.coffer.gateway.s3.operation.ObjectEncryption;
@@ -78,7 +79,7 @@ final class LogUploads {
     Open begin(LogRoute route, long day, long dueMillis) throws RequestException {
         String key = route.key(day, dueMillis, random.get().nextLong());
         Bucket target = targets.require(route, key, dueMillis);
-        ObjectEncryption.Chosen chosen = encryption.ofOwnWrite(target);
+        WriteEncryption chosen = encryption.ofOwnWrite(target);
         Map<String, String> headers = Map.of("content-type", "text/plain", DUE, Long.toString(dueMillis));
         ObjectAttributes attributes = new ObjectAttributes(headers, Map.of())
                 .withAcl(targets.listOf(route, target))
@@ -101,13 +102,13 @@ final class LogUploads {
         private final Bucket target;
         private final String key;
         private final UploadId id;
-        private final ObjectEncryption.Chosen chosen;
+        private final WriteEncryption chosen;
         private final long day;
         private final long dueMillis;
         private int parts;
         private long bytes;
 
-        private Open(Bucket target, String key, UploadId id, ObjectEncryption.Chosen chosen, long day, long dueMillis) {
+        private Open(Bucket target, String key, UploadId id, WriteEncryption chosen, long day, long dueMillis) {
             this.target = target;
             this.key = key;
             this.id = id;

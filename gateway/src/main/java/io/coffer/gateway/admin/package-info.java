@@ -1,4 +1,8 @@
-/** The admin interface: the way of a request from its signature to its answer and audit event; metrics and health. */
+/**
+ * The admin interface: the way of a request from its signature to its answer and audit event; metrics and health.
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.gateway.admin;
 

@@ -1,4 +1,8 @@
-/** Calls to metaservers and dataservers: conversion, retry, hedging. */
+/**
+ * Calls to metaservers and dataservers: conversion, retry, hedging.
+ *
+ * <p>May use: gRPC, protobuf.
+ */
 @NullMarked
 package io.coffer.gateway.client;
 

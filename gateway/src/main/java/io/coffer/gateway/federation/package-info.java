@@ -1,4 +1,8 @@
-/** People whom others vouch for: OpenID providers, an LDAP directory and client certificates, and the users that they become. */
+/**
+ * People whom others vouch for: OpenID providers, an LDAP directory and client certificates, and the users that they become.
+ *
+ * <p>May use: Nimbus JOSE, UnboundID.
+ */
 @NullMarked
 package io.coffer.gateway.federation;
 

@@ -1,4 +1,8 @@
-/** JSON as clients write it, read without leniency. */
+/**
+ * JSON as clients write it, read without leniency.
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.gateway.json;
 

@@ -1,4 +1,8 @@
-/** The keys that wrap data keys: the key store, and the root key that nothing is kept without. */
+/**
+ * The keys that wrap data keys: the key store, and the root key that nothing is kept without.
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.gateway.kms;
 

@@ -16,7 +16,6 @@ import io.coffer.gateway.error.RequestError;
 import io.coffer.gateway.error.RequestException;
 import io.coffer.gateway.payload.BodyDigests;
 import io.coffer.gateway.s3.operation.CopyEncryption;
-import io.coffer.gateway.s3.operation.CopySources.Source;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
@@ -50,7 +49,7 @@ public final class ObjectCopier {
     public record Target(Bucket bucket, String key, boolean compress) {}
 
     /** Whether a copy shares the source's bytes: then it takes no longer for many of them. */
-    public boolean shares(Source source, Bucket target, String key, CopyEncryption encryption) {
+    public boolean shares(SourceVersion source, Bucket target, String key, CopyEncryption encryption) {
         Partition from =
                 MetadataService.partitionOf(source.bucket(), source.name().key());
         Partition to = MetadataService.partitionOf(target, key);
@@ -60,7 +59,7 @@ public final class ObjectCopier {
     }
 
     /** The whole source, written anew also where it could be shared: what lies in very many pieces lies in few then. */
-    public StoredBody gather(Source source, Target target, CopyEncryption encryption, BodyDigests digests)
+    public StoredBody gather(SourceVersion source, Target target, CopyEncryption encryption, BodyDigests digests)
             throws RefusedException, RequestException, IOException {
         return copy(source, find(source, 0, source.version().size()), target, encryption, digests);
     }
@@ -73,7 +72,7 @@ public final class ObjectCopier {
      * @throws RequestException SlowDown when no volume takes the bytes; like every failure, it leaves nothing behind
      */
     public StoredBody take(
-            Source source,
+            SourceVersion source,
             long offset,
             long length,
             Target target,
@@ -92,7 +91,7 @@ public final class ObjectCopier {
         return new StoredBody(length, shared(source, offset, length), () -> {});
     }
 
-    private static Payload shared(Source source, long offset, long length) {
+    private static Payload shared(SourceVersion source, long offset, long length) {
         String key = source.name().key();
         return new Payload.Shared(
                 MetadataService.ref(source.bucket(), MetadataService.partitionOf(source.bucket(), key)),
@@ -102,7 +101,7 @@ public final class ObjectCopier {
                 length);
     }
 
-    private void read(Source source, ObjectReply found, CopyEncryption encryption, BodyDigests digests)
+    private void read(SourceVersion source, ObjectReply found, CopyEncryption encryption, BodyDigests digests)
             throws RefusedException, RequestException, IOException {
         try (SourceBody body = reader.source(source.bucket(), source.name().key(), found, encryption.keys())) {
             for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
@@ -114,7 +113,7 @@ public final class ObjectCopier {
     }
 
     private StoredBody copy(
-            Source source, ObjectReply found, Target target, CopyEncryption encryption, @Nullable BodyDigests digests)
+            SourceVersion source, ObjectReply found, Target target, CopyEncryption encryption, @Nullable BodyDigests digests)
             throws RefusedException, RequestException, IOException {
         Check check = new Check(source, found);
         Consumer<ByteBuffer> watcher = piece -> {
@@ -143,11 +142,11 @@ public final class ObjectCopier {
 
     /** A checksum that the source has of all its bytes must be that of the copy's: nothing else watches over them on their way. */
     private static final class Check {
-        private final Source source;
+        private final SourceVersion source;
         private final @Nullable StoredChecksum expected;
         private final @Nullable Checksummer checksummer;
 
-        Check(Source source, ObjectReply found) {
+        Check(SourceVersion source, ObjectReply found) {
             StoredChecksum there = source.version().checksum();
             boolean fits = there != null
                     && there.type() == StoredChecksum.Type.FULL_OBJECT
@@ -183,7 +182,7 @@ public final class ObjectCopier {
     }
 
     /** Where the bytes are, as long as the source is what it was. */
-    private ObjectReply find(Source source, long offset, long length) throws RefusedException, RequestException {
+    private ObjectReply find(SourceVersion source, long offset, long length) throws RefusedException, RequestException {
         ObjectReply found = ask(source, new Window.Range(offset, length));
         if (found.length() != length) {
             throw new RefusedException(Refusal.SOURCE_CHANGED);
@@ -191,7 +190,7 @@ public final class ObjectCopier {
         return found;
     }
 
-    private ObjectReply ask(Source source, Window window) throws RefusedException, RequestException {
+    private ObjectReply ask(SourceVersion source, Window window) throws RefusedException, RequestException {
         VersionSelector version = source.version().nullVersion()
                 ? VersionSelector.NULL
                 : new VersionSelector.Exact(source.version().version());
@@ -210,7 +209,7 @@ public final class ObjectCopier {
     }
 
     /** Why bytes can't be read: a version that was deleted long enough ago has none any more. */
-    private IOException lost(Source source, ObjectReply found, IOException failure)
+    private IOException lost(SourceVersion source, ObjectReply found, IOException failure)
             throws RefusedException, RequestException {
         ask(source, Window.NONE);
         return new IOException(

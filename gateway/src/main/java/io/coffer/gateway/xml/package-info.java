@@ -1,4 +1,8 @@
-/** Wire documents as records with the only XML codec. */
+/**
+ * Wire documents as records with the only XML codec.
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.gateway.xml;
 

@@ -1,4 +1,8 @@
-/** Sealed command types, codec, leader-side stamping of time and ids. */
+/**
+ * Sealed command types, codec, leader-side stamping of time and ids.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.metaserver.command;
 

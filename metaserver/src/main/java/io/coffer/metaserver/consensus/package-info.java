@@ -1,4 +1,8 @@
-/** The only user of Ratis: groups, proposals, snapshots. */
+/**
+ * The only user of Ratis: groups, proposals, snapshots.
+ *
+ * <p>May use: Ratis, protobuf, java.nio.file.
+ */
 @NullMarked
 package io.coffer.metaserver.consensus;
 

@@ -1,4 +1,8 @@
-/** gRPC services: check shape, convert, call; no decisions. */
+/**
+ * gRPC services: check shape, convert, call; no decisions.
+ *
+ * <p>May use: gRPC, protobuf.
+ */
 @NullMarked
 package io.coffer.metaserver.rpc;
 

@@ -1,4 +1,8 @@
-/** Chunk stores of other nodes: the framed protocol's client. */
+/**
+ * Chunk stores of other nodes: the framed protocol's client.
+ *
+ * <p>May use: Netty, protobuf.
+ */
 @NullMarked
 package io.coffer.common.chunk.remote;
 

@@ -1,4 +1,8 @@
-/** The values, commands, queries and replies about accounts and access keys. */
+/**
+ * The values, commands, queries and replies about accounts and access keys.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.common.metadata.account;
 

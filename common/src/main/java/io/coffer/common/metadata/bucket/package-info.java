@@ -1,4 +1,8 @@
-/** The values, commands, queries and replies about buckets, their settings and their partitions. */
+/**
+ * The values, commands, queries and replies about buckets, their settings and their partitions.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.common.metadata.bucket;
 

@@ -1,4 +1,8 @@
-/** The values, commands, queries and replies about nodes, disks, volumes, join tokens and named values of the cluster. */
+/**
+ * The values, commands, queries and replies about nodes, disks, volumes, join tokens and named values of the cluster.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.common.metadata.cluster;
 

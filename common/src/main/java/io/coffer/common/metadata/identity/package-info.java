@@ -1,4 +1,8 @@
-/** The values, commands, queries and replies about tenants, users, groups, roles, managed policies, identity providers and their keys. */
+/**
+ * The values, commands, queries and replies about tenants, users, groups, roles, managed policies, identity providers and their keys.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.common.metadata.identity;
 

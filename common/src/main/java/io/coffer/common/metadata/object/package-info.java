@@ -1,4 +1,8 @@
-/** The values, commands, queries and replies about objects and their versions. */
+/**
+ * The values, commands, queries and replies about objects and their versions.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.common.metadata.object;
 

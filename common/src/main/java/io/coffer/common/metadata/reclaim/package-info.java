@@ -1,4 +1,8 @@
-/** The values, commands, queries and replies about giving back the bytes of removed versions and parts. */
+/**
+ * The values, commands, queries and replies about giving back the bytes of removed versions and parts.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.common.metadata.reclaim;
 

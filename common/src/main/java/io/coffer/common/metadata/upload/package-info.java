@@ -1,4 +1,8 @@
-/** The values, commands, queries and replies about multipart uploads and their parts. */
+/**
+ * The values, commands, queries and replies about multipart uploads and their parts.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.common.metadata.upload;
 

@@ -1,4 +1,8 @@
-/** Finds the record that a message of the Raft log or of the network stands for. */
+/**
+ * Finds the record that a message of the Raft log or of the network stands for.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.common.metadata.wire;
 

@@ -1,4 +1,8 @@
-/** Sends spans to a collector; the only user of OpenTelemetry. */
+/**
+ * Sends spans to a collector; the only user of OpenTelemetry.
+ *
+ * <p>May use: OpenTelemetry.
+ */
 @NullMarked
 package io.coffer.common.trace.otlp;
 

@@ -1,4 +1,8 @@
-/** The language of policies of all kinds, and the one evaluator that combines them: parsed once, then asked without I/O. */
+/**
+ * The language of policies of all kinds, and the one evaluator that combines them: parsed once, then asked without I/O.
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.gateway.access.policy;
 

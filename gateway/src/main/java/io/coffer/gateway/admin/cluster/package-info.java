@@ -1,4 +1,8 @@
-/** The admin routes for nodes, disks, volumes, repair, verification, backups and upgrades. */
+/**
+ * The admin routes for nodes, disks, volumes, repair, verification, backups and upgrades.
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.gateway.admin.cluster;
 

@@ -1,4 +1,8 @@
-/** The admin routes for tenants, accounts, users, groups, roles, policies and access keys. */
+/**
+ * The admin routes for tenants, accounts, users, groups, roles, policies and access keys.
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.gateway.admin.identity;
 

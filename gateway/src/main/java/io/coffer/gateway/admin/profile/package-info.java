@@ -1,4 +1,8 @@
-/** The admin routes for profiles, and for the switches of the cluster, tenants, accounts and buckets. */
+/**
+ * The admin routes for profiles, and for the switches of the cluster, tenants, accounts and buckets.
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.gateway.admin.profile;
 

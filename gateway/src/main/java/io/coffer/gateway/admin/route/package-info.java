@@ -1,4 +1,8 @@
-/** What the routes of the admin interface are made of, and the OpenAPI document that is derived from them. */
+/**
+ * What the routes of the admin interface are made of, and the OpenAPI document that is derived from them.
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.gateway.admin.route;
 

@@ -1,4 +1,8 @@
-/** The admin routes for buckets, usage, protection policies and the key store. */
+/**
+ * The admin routes for buckets, usage, protection policies and the key store.
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.gateway.admin.storage;
 

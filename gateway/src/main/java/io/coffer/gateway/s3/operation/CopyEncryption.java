@@ -2,6 +2,7 @@ package io.coffer.gateway.s3.operation;
 
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.gateway.object.WriteEncryption;
 import io.coffer.gateway.payload.DataKeys;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param keys of the source; null where it isn't encrypted
  */
 public record CopyEncryption(
-        ObjectEncryption.Chosen chosen, @Nullable DataKeys keys) {
+        WriteEncryption chosen, @Nullable DataKeys keys) {
     /** Whether the source's bytes are readable as the copy's; otherwise they are sealed anew. */
     public boolean mayShare(ObjectVersion source) {
         return Encryption.mayShare(source.attributes().encryption(), chosen.encryption());

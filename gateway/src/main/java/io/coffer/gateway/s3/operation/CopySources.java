@@ -15,6 +15,7 @@ import io.coffer.gateway.header.ReadConditions;
 import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.header.WriteConditions;
 import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.object.SourceVersion;
 import io.coffer.gateway.profile.Choices;
 import io.coffer.gateway.profile.Switch;
 import io.coffer.gateway.profile.SwitchSource;
@@ -46,17 +47,7 @@ public final class CopySources {
         this.access = access;
     }
 
-    /** A source that may be copied, as it was when it was looked at. */
-    public record Source(Bucket bucket, CopySource name, ObjectVersion version) {
-        /** Adds which version was copied, where the source's bucket has versions. */
-        public void writeVersion(Headers.Builder response) {
-            if (VersionIds.isTold(bucket, version.nullVersion())) {
-                response.add("x-amz-copy-source-version-id", VersionIds.text(version.version(), version.nullVersion()));
-            }
-        }
-    }
-
-    public Source open(Request request) throws RequestException {
+    public SourceVersion open(Request request) throws RequestException {
         Headers headers = request.headers();
         CopySource name = request.copySource();
         VersionSelector asked = name.version();
@@ -77,7 +68,7 @@ public final class CopySources {
             case ReadConditions.Outcome.NotModified(String condition) -> throw WriteConditions.failed(condition);
             case ReadConditions.Outcome.Failed(String condition) -> throw WriteConditions.failed(condition);
         }
-        return new Source(bucket, name, version);
+        return new SourceVersion(bucket, name, version);
     }
 
     /** A bucket that is named in another tenant looks missing to a sender who may not read the source. */
@@ -128,8 +119,8 @@ public final class CopySources {
     }
 
     /** The same, with its tags. AccessDenied unless they may be read there, and written to the request's target. */
-    public Source openWithTags(Request request, Bucket target) throws RequestException {
-        Source source = open(request);
+    public SourceVersion openWithTags(Request request, Bucket target) throws RequestException {
+        SourceVersion source = open(request);
         Map<String, String> tags = source.version().attributes().tags();
         if (!tags.isEmpty()) {
             access.require(question(request, source.name(), READ_TAGS, source.bucket()))

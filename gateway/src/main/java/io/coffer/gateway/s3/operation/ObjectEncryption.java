@@ -15,6 +15,7 @@ import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.kms.BuiltInKey;
 import io.coffer.gateway.kms.EncryptionContext;
 import io.coffer.gateway.kms.KeyStore;
+import io.coffer.gateway.object.WriteEncryption;
 import io.coffer.gateway.payload.BodyDigests;
 import io.coffer.gateway.payload.BodySealer;
 import io.coffer.gateway.payload.DataKeys;
@@ -33,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  * the bucket says, then what the cluster does. Thread-safe.
  */
 public final class ObjectEncryption {
-    private static final int ETAG_BYTES = 16;
     private static final ByteBuffer NO_CHECK = ByteBuffer.allocate(0);
 
     private final KeyStore keys;
@@ -44,61 +44,6 @@ public final class ObjectEncryption {
         this.keys = keys;
         this.rule = rule;
         this.random = random;
-    }
-
-    /** How what a request writes is encrypted. */
-    public final class Chosen {
-        private final @Nullable Encryption encryption;
-        private final @Nullable WrappingKey key;
-        private final @Nullable CustomerKey customers;
-
-        private Chosen(@Nullable Encryption encryption, @Nullable WrappingKey key, @Nullable CustomerKey customers) {
-            this.encryption = encryption;
-            this.key = key;
-            this.customers = customers;
-        }
-
-        /** What is kept with the version; null for none. */
-        public @Nullable Encryption encryption() {
-            return encryption;
-        }
-
-        /** For one body; null when it isn't encrypted. */
-        public @Nullable BodySealer sealer() {
-            if (key == null || encryption == null) {
-                return null;
-            }
-            DataSeal.Wrapper name = key.name();
-            return key.sealer(random, name.isCustomer() ? null : () -> keys.newest(name.id(), encryption.context()));
-        }
-
-        /** Whether an ETag is the MD5 of the bytes; otherwise nothing can be told from it. */
-        public boolean hasMd5Tags() {
-            return encryption == null || encryption.hasMd5Tags();
-        }
-
-        /** Of bytes that were just written. */
-        public String etag(BodyDigests digests) {
-            return hasMd5Tags() ? digests.md5Hex() : randomTag();
-        }
-
-        /** One that says nothing about the bytes. */
-        public String randomTag() {
-            byte[] bytes = new byte[ETAG_BYTES];
-            random.nextBytes(bytes);
-            return HexFormat.of().formatHex(bytes);
-        }
-
-        /** What the writer is told. */
-        public void write(Headers.Builder response) {
-            EncryptionHeaders.write(encryption, response);
-            if (encryption != null && !encryption.context().isEmpty()) {
-                response.add(EncryptionContext.HEADER, EncryptionContext.header(encryption.context()));
-            }
-            if (customers != null) {
-                customers.write(response);
-            }
-        }
     }
 
     /** What is in force for a bucket's new objects; empty where nothing is. */
@@ -115,15 +60,15 @@ public final class ObjectEncryption {
     }
 
     /** Of an object, or of an upload. */
-    public Chosen ofWrite(Request request, Bucket bucket) throws RequestException {
+    public WriteEncryption ofWrite(Request request, Bucket bucket) throws RequestException {
         return ofWrite(request, bucket, null);
     }
 
     /** Of an object that the store itself writes for the bucket's owner, such as an access log. */
-    public Chosen ofOwnWrite(Bucket bucket) throws RequestException {
+    public WriteEncryption ofOwnWrite(Bucket bucket) throws RequestException {
         BucketEncryption set = of(bucket).orElse(null);
         if (set == null || set.method() == null) {
-            return new Chosen(null, null, null);
+            return new WriteEncryption(null, null, null, keys, random);
         }
         if (set.method() != Encryption.Method.MANAGED_KEY) {
             return storeKey();
@@ -138,7 +83,7 @@ public final class ObjectEncryption {
 
     /** Of a copy: one with the source's own key has the source's encryption, and may share its bytes. */
     public CopyEncryption ofCopy(Request request, Bucket bucket, ObjectVersion source) throws RequestException {
-        Chosen chosen = ofWrite(request, bucket, source.attributes().encryption());
+        WriteEncryption chosen = ofWrite(request, bucket, source.attributes().encryption());
         return new CopyEncryption(chosen, ofRead(request, source, CustomerKey.Place.SOURCE));
     }
 
@@ -147,7 +92,7 @@ public final class ObjectEncryption {
         return new CopyEncryption(ofPart(request, upload), ofRead(request, source, CustomerKey.Place.SOURCE));
     }
 
-    private Chosen ofWrite(Request request, Bucket bucket, @Nullable Encryption source) throws RequestException {
+    private WriteEncryption ofWrite(Request request, Bucket bucket, @Nullable Encryption source) throws RequestException {
         return switch (request.write().encryption(mayTravel(request))) {
             case Wish.Nothing() -> byDefault(request, bucket);
             case Wish.StoreKey() -> storeKey();
@@ -164,10 +109,10 @@ public final class ObjectEncryption {
         return new Encryption(Encryption.Method.CUSTOMER_KEY, "", "", false, KeyCheck.of(key.bytes(), random));
     }
 
-    private Chosen byDefault(Request request, Bucket bucket) throws RequestException {
+    private WriteEncryption byDefault(Request request, Bucket bucket) throws RequestException {
         BucketEncryption set = bucket.settings().encryption();
         if (set == null || set.method() == null) {
-            return keys.encryptsByDefault() ? storeKey() : new Chosen(null, null, null);
+            return keys.encryptsByDefault() ? storeKey() : new WriteEncryption(null, null, null, keys, random);
         }
         return switch (set.method()) {
             case STORE_KEY -> storeKey();
@@ -181,12 +126,12 @@ public final class ObjectEncryption {
         return set != null && set.method() == Encryption.Method.MANAGED_KEY && set.bucketKey();
     }
 
-    private Chosen storeKey() throws RequestException {
+    private WriteEncryption storeKey() throws RequestException {
         requireOffered();
-        return new Chosen(Encryption.STORE_KEY, keys.wrapping(keys.builtIn(BuiltInKey.STORE), ""), null);
+        return new WriteEncryption(Encryption.STORE_KEY, keys.wrapping(keys.builtIn(BuiltInKey.STORE), ""), null, keys, random);
     }
 
-    private Chosen managedKey(Request request, @Nullable String name, String context, boolean bucketKey)
+    private WriteEncryption managedKey(Request request, @Nullable String name, String context, boolean bucketKey)
             throws RequestException {
         MasterKey key = managed(name);
         KmsAction.ENCRYPT.require(request, key);
@@ -198,13 +143,13 @@ public final class ObjectEncryption {
         return name == null ? keys.builtIn(BuiltInKey.MANAGED) : keys.named(name);
     }
 
-    private Chosen with(MasterKey key, String context, boolean bucketKey) throws RequestException {
+    private WriteEncryption with(MasterKey key, String context, boolean bucketKey) throws RequestException {
         Encryption encryption = new Encryption(Encryption.Method.MANAGED_KEY, key.arn(), context, bucketKey, NO_CHECK);
-        return new Chosen(encryption, keys.wrapping(key, context), null);
+        return new WriteEncryption(encryption, keys.wrapping(key, context), null, keys, random);
     }
 
-    private Chosen customersKey(Encryption encryption, CustomerKey key) {
-        return new Chosen(encryption, new WrappingKey(DataSeal.Wrapper.CUSTOMER, key.bytes(), ""), key);
+    private WriteEncryption customersKey(Encryption encryption, CustomerKey key) {
+        return new WriteEncryption(encryption, new WrappingKey(DataSeal.Wrapper.CUSTOMER, key.bytes(), ""), key, keys, random);
     }
 
     /** NotImplemented where the store has no keys of its own, because it has no root key. */
@@ -238,7 +183,7 @@ public final class ObjectEncryption {
     }
 
     /** Of a part of an upload, which is encrypted as the upload says. */
-    public Chosen ofPart(Request request, Upload upload) throws RequestException {
+    public WriteEncryption ofPart(Request request, Upload upload) throws RequestException {
         EncryptionHeaders.refuseMethod(request.headers());
         CustomerKey customers = CustomerKey.parse(request.headers(), CustomerKey.Place.TARGET, mayTravel(request));
         Encryption encryption = upload.attributes().encryption();
@@ -264,7 +209,7 @@ public final class ObjectEncryption {
             return customersKey(encryption, customers);
         }
         if (encryption == null) {
-            return new Chosen(null, null, null);
+            return new WriteEncryption(null, null, null, keys, random);
         }
         requireOffered();
         MasterKey key;
@@ -274,7 +219,7 @@ public final class ObjectEncryption {
         } else {
             key = keys.builtIn(BuiltInKey.STORE);
         }
-        return new Chosen(encryption, keys.wrapping(key, encryption.context()), null);
+        return new WriteEncryption(encryption, keys.wrapping(key, encryption.context()), null, keys, random);
     }
 
     /** A completion needn't have the customer's key of its upload; one that has must have the right one. */

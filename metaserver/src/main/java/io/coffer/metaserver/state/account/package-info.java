@@ -1,4 +1,8 @@
-/** The rows, rules and queries of accounts and access keys. */
+/**
+ * The rows, rules and queries of accounts and access keys.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.metaserver.state.account;
 

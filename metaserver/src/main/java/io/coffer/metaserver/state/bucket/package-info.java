@@ -1,4 +1,8 @@
-/** The rows, rules and queries of buckets, their settings and their partitions. */
+/**
+ * The rows, rules and queries of buckets, their settings and their partitions.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.metaserver.state.bucket;
 

@@ -1,4 +1,8 @@
-/** The rows, rules and queries of tenants, users, groups, roles, managed policies, identity providers and their keys. */
+/**
+ * The rows, rules and queries of tenants, users, groups, roles, managed policies, identity providers and their keys.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.metaserver.state.identity;
 

@@ -1,4 +1,8 @@
-/** The rows, rules and queries of objects and their versions. */
+/**
+ * The rows, rules and queries of objects and their versions.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.metaserver.state.object;
 

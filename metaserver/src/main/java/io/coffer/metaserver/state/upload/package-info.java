@@ -1,4 +1,8 @@
-/** The rows, rules and queries of multipart uploads. */
+/**
+ * The rows, rules and queries of multipart uploads.
+ *
+ * <p>May use: protobuf.
+ */
 @NullMarked
 package io.coffer.metaserver.state.upload;
 

@@ -13,6 +13,7 @@ import io.coffer.gateway.header.Keys;
 import io.coffer.gateway.header.UnofferedHeaders;
 import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.object.WriteEncryption;
 import io.coffer.gateway.profile.Switch;
 import io.coffer.gateway.request.Identity;
 import io.coffer.gateway.request.Request;
@@ -83,7 +84,7 @@ public final class CreateMultipartUpload implements Operation {
         StoredChecksum.Type type = ChecksumRequest.type(headers, algorithm);
         Bucket bucket = buckets.of(request);
         AccessLists.Written written = lists.ofWrite(request, bucket);
-        ObjectEncryption.Chosen chosen = encryption.ofWrite(request, bucket);
+        WriteEncryption chosen = encryption.ofWrite(request, bucket);
         UploadId upload = UploadId.create(metadata.births().millis(), random.get());
         try {
             metadata.tell(

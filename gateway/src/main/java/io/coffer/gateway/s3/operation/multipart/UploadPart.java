@@ -15,6 +15,7 @@ import io.coffer.gateway.header.UnofferedHeaders;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.ObjectWriter;
 import io.coffer.gateway.object.StoredBody;
+import io.coffer.gateway.object.WriteEncryption;
 import io.coffer.gateway.payload.BodyDigests;
 import io.coffer.gateway.payload.ExpectedDigests;
 import io.coffer.gateway.request.Request;
@@ -71,7 +72,7 @@ public final class UploadPart implements Operation {
         Bucket bucket = buckets.of(request);
         Upload upload = uploads.find(bucket, key, id);
         LockedBodies.require(request, expected, "Put Part", upload.attributes(), bucket);
-        ObjectEncryption.Chosen chosen = encryption.ofPart(request, upload);
+        WriteEncryption chosen = encryption.ofPart(request, upload);
         ChecksumAlgorithm algorithm =
                 uploads.algorithmOfPart(upload, expected.algorithm().orElse(null));
 

@@ -21,6 +21,7 @@ import io.coffer.gateway.header.Keys;
 import io.coffer.gateway.header.UnofferedHeaders;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.ObjectCopier;
+import io.coffer.gateway.object.SourceVersion;
 import io.coffer.gateway.object.StoredBody;
 import io.coffer.gateway.payload.BodyDigests;
 import io.coffer.gateway.request.Request;
@@ -28,7 +29,6 @@ import io.coffer.gateway.request.UploadIds;
 import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.CopyEncryption;
 import io.coffer.gateway.s3.operation.CopySources;
-import io.coffer.gateway.s3.operation.CopySources.Source;
 import io.coffer.gateway.s3.operation.Limits;
 import io.coffer.gateway.s3.operation.ObjectEncryption;
 import io.coffer.gateway.s3.operation.ObjectErrors;
@@ -102,7 +102,7 @@ public final class UploadPartCopy implements Operation {
         UploadId id = UploadIds.of(request.query());
         Bucket bucket = buckets.of(request);
         Upload upload = uploads.find(bucket, request.key(), id);
-        Source source = sources.open(request);
+        SourceVersion source = sources.open(request);
         Part part = part(request, source);
         ChecksumAlgorithm wanted = upload.checksumAlgorithm();
         boolean reads = wanted != null && known(part, wanted) == null;
@@ -117,7 +117,7 @@ public final class UploadPartCopy implements Operation {
     }
 
     /** Which bytes of the source become the part. */
-    private record Part(Source source, long offset, long length) {
+    private record Part(SourceVersion source, long offset, long length) {
         boolean isWhole() {
             return length == source.version().size();
         }
@@ -135,7 +135,7 @@ public final class UploadPartCopy implements Operation {
         }
     }
 
-    private static Part part(Request request, Source source) throws RequestException {
+    private static Part part(Request request, SourceVersion source) throws RequestException {
         long size = source.version().size();
         String header = request.headers().first(CopySource.Range.RANGE_HEADER);
         Part part;
@@ -174,9 +174,9 @@ public final class UploadPartCopy implements Operation {
         return fits ? there : null;
     }
 
-    private S3Response copy(Request request, Bucket bucket, Upload upload, int number, Source first)
+    private S3Response copy(Request request, Bucket bucket, Upload upload, int number, SourceVersion first)
             throws RequestException, IOException {
-        Source source = first;
+        SourceVersion source = first;
         for (int attempt = 1; ; attempt++) {
             try {
                 return commit(
@@ -198,7 +198,7 @@ public final class UploadPartCopy implements Operation {
     private S3Response commit(
             Request request, Bucket bucket, Upload upload, int number, Part part, CopyEncryption encrypted)
             throws RefusedException, RequestException, IOException {
-        Source source = part.source();
+        SourceVersion source = part.source();
         ChecksumAlgorithm wanted = upload.checksumAlgorithm();
         // Where the upload named no algorithm, a checksum isn't worth reading the bytes for.
         StoredChecksum known = known(part, wanted == null ? ChecksumAlgorithm.DEFAULT : wanted);

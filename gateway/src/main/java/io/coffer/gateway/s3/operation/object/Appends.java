@@ -24,6 +24,7 @@ import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.ObjectWriter;
 import io.coffer.gateway.object.StoredBody;
+import io.coffer.gateway.object.WriteEncryption;
 import io.coffer.gateway.payload.BodyDigests;
 import io.coffer.gateway.payload.ExpectedDigests;
 import io.coffer.gateway.profile.Switch;
@@ -107,7 +108,7 @@ final class Appends {
         Bucket bucket = buckets.of(request);
         LockedBodies.require(request, expected, "Put Object", plain, bucket);
         AccessLists.Written written = lists.ofWrite(request, bucket);
-        ObjectEncryption.Chosen chosen = encryption.ofWrite(request, bucket);
+        WriteEncryption chosen = encryption.ofWrite(request, bucket);
         ObjectAttributes attributes = written.onto(plain).withEncryption(chosen.encryption());
         early.check(bucket, key, asked, length);
         boolean byCephsRules =
@@ -165,7 +166,7 @@ final class Appends {
     }
 
     /** What is told of an object that others became. */
-    static Headers.Builder response(CompleteReply reply, ObjectEncryption.Chosen chosen) {
+    static Headers.Builder response(CompleteReply reply, WriteEncryption chosen) {
         Headers.Builder response = new Headers.Builder()
                 .add("ETag", ObjectHead.quoted(reply.etag()))
                 .add(SIZE, Long.toString(reply.size()));

@@ -15,6 +15,7 @@ import io.coffer.gateway.header.Keys;
 import io.coffer.gateway.header.UnofferedHeaders;
 import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.http.Headers;
+import io.coffer.gateway.object.WriteEncryption;
 import io.coffer.gateway.request.AccessCheck;
 import io.coffer.gateway.request.AccessQuestion;
 import io.coffer.gateway.request.Permit;
@@ -90,7 +91,7 @@ public final class ComposeObject implements Operation {
         ComposeRequest document = ComposeRequest.parse(Documents.readRequired(request));
         Bucket bucket = buckets.of(request);
         AccessLists.Written written = lists.ofWrite(request, bucket);
-        ObjectEncryption.Chosen chosen = encryption.ofWrite(request, bucket);
+        WriteEncryption chosen = encryption.ofWrite(request, bucket);
         ObjectAttributes attributes = written.onto(plain).withEncryption(chosen.encryption());
         List<ComposeSource> sources = new ArrayList<>(document.components().size());
         for (ComposeRequest.Component component : document.components()) {

@@ -21,6 +21,7 @@ import io.coffer.gateway.header.UnofferedHeaders;
 import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.ObjectCopier;
+import io.coffer.gateway.object.SourceVersion;
 import io.coffer.gateway.object.StoredBody;
 import io.coffer.gateway.payload.BodyDigests;
 import io.coffer.gateway.request.Request;
@@ -29,7 +30,6 @@ import io.coffer.gateway.s3.operation.Buckets;
 import io.coffer.gateway.s3.operation.ChecksumRequest;
 import io.coffer.gateway.s3.operation.CopyEncryption;
 import io.coffer.gateway.s3.operation.CopySources;
-import io.coffer.gateway.s3.operation.CopySources.Source;
 import io.coffer.gateway.s3.operation.ExpiryHeaders;
 import io.coffer.gateway.s3.operation.Limits;
 import io.coffer.gateway.s3.operation.ObjectEncryption;
@@ -124,7 +124,7 @@ public final class CopyObject implements Operation {
         Bucket bucket = buckets.of(request);
         AccessLists.Written written = lists.ofWrite(request, bucket);
         Change change = new Change(replace, replaceTags, attributes, written, algorithm, condition);
-        Source source = open(request, bucket, change);
+        SourceVersion source = open(request, bucket, change);
         CopyEncryption encrypted = encryption.ofCopy(request, bucket, source.version());
         checkChangesAnything(request, source, bucket, change, encrypted);
         if (change.mustRead(source.version()) || !copier.shares(source, bucket, request.key(), encrypted)) {
@@ -181,7 +181,7 @@ public final class CopyObject implements Operation {
         }
     }
 
-    private Source open(Request request, Bucket bucket, Change change) throws RequestException {
+    private SourceVersion open(Request request, Bucket bucket, Change change) throws RequestException {
         return change.replacesTags() ? sources.open(request) : sources.openWithTags(request, bucket);
     }
 
@@ -201,7 +201,7 @@ public final class CopyObject implements Operation {
     }
 
     private static void checkChangesAnything(
-            Request request, Source source, Bucket target, Change change, CopyEncryption encrypted)
+            Request request, SourceVersion source, Bucket target, Change change, CopyEncryption encrypted)
             throws RequestException {
         boolean same = source.bucket().id().equals(target.id())
                 && source.name().key().equals(request.key())
@@ -222,9 +222,9 @@ public final class CopyObject implements Operation {
         }
     }
 
-    private S3Response copy(Request request, Bucket bucket, Source first, Change change)
+    private S3Response copy(Request request, Bucket bucket, SourceVersion first, Change change)
             throws RequestException, IOException {
-        Source source = first;
+        SourceVersion source = first;
         for (int attempt = 1; ; attempt++) {
             try {
                 return commit(request, bucket, source, change);
@@ -237,7 +237,7 @@ public final class CopyObject implements Operation {
         }
     }
 
-    private S3Response commit(Request request, Bucket bucket, Source source, Change change)
+    private S3Response commit(Request request, Bucket bucket, SourceVersion source, Change change)
             throws RefusedException, RequestException, IOException {
         String key = request.key();
         ObjectVersion version = source.version();

@@ -16,6 +16,7 @@ import io.coffer.gateway.header.VersionIds;
 import io.coffer.gateway.http.Headers;
 import io.coffer.gateway.object.ObjectWriter;
 import io.coffer.gateway.object.StoredBody;
+import io.coffer.gateway.object.WriteEncryption;
 import io.coffer.gateway.payload.BodyDigests;
 import io.coffer.gateway.payload.ExpectedDigests;
 import io.coffer.gateway.request.Request;
@@ -93,7 +94,7 @@ public final class PutObject implements Operation {
         Bucket bucket = buckets.of(request);
         LockedBodies.require(request, expected, "Put Object", plain, bucket);
         AccessLists.Written written = lists.ofWrite(request, bucket);
-        ObjectEncryption.Chosen chosen = encryption.ofWrite(request, bucket);
+        WriteEncryption chosen = encryption.ofWrite(request, bucket);
         ObjectAttributes attributes = written.onto(plain).withEncryption(chosen.encryption());
         early.check(bucket, key, condition, request.body().length());
 
