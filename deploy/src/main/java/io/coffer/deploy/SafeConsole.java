@@ -5,8 +5,8 @@ import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
 import ch.qos.logback.core.ConsoleAppender;
-import io.coffer.gateway.audit.Destination;
-import io.coffer.gateway.audit.Redaction;
+import io.coffer.gateway.core.audit.Destination;
+import io.coffer.gateway.core.audit.Redaction;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package io.coffer.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.gateway.access.policy.MinioDialect;
-import io.coffer.gateway.identity.EntityLimits;
+import io.coffer.gateway.access.identity.EntityLimits;
+import io.coffer.gateway.core.policy.MinioDialect;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

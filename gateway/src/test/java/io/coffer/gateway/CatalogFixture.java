@@ -1,7 +1,7 @@
 package io.coffer.gateway;
 
 import io.coffer.common.io.BufferPool;
-import io.coffer.gateway.object.ObjectReader;
+import io.coffer.gateway.store.object.ObjectReader;
 
 /** The catalogue of operations for tests that want their descriptions alone. */
 public final class CatalogFixture {

@@ -2,8 +2,8 @@ package io.coffer.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.gateway.s3.operation.Operation;
-import io.coffer.gateway.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.Operation;
+import io.coffer.gateway.api.s3.operation.Route;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

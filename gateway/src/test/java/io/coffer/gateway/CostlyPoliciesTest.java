@@ -3,10 +3,10 @@ package io.coffer.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import io.coffer.gateway.error.RequestException;
-import io.coffer.gateway.share.FullQueues;
-import io.coffer.gateway.share.Party;
-import io.coffer.gateway.share.Shares;
+import io.coffer.gateway.access.share.FullQueues;
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.core.error.RequestException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

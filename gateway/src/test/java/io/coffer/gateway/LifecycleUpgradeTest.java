@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.gateway.s3.FakeExchange;
+import io.coffer.gateway.api.s3.FakeExchange;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,7 +2,7 @@ package io.coffer.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.gateway.s3.FakeExchange;
+import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.metaserver.memory.Interceptor;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;

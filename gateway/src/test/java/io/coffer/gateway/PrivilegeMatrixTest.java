@@ -2,12 +2,12 @@ package io.coffer.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.gateway.auth.PrivilegeMatrix;
-import io.coffer.gateway.auth.UserPrivilegeMatrix;
-import io.coffer.gateway.error.RequestException;
-import io.coffer.gateway.s3.operation.Operation;
-import io.coffer.gateway.s3.operation.OperationSpec;
-import io.coffer.gateway.s3.operation.Route;
+import io.coffer.gateway.access.auth.PrivilegeMatrix;
+import io.coffer.gateway.access.auth.UserPrivilegeMatrix;
+import io.coffer.gateway.api.s3.operation.Operation;
+import io.coffer.gateway.api.s3.operation.OperationSpec;
+import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.core.error.RequestException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
-import io.coffer.gateway.error.RequestException;
-import io.coffer.gateway.profile.Choices;
-import io.coffer.gateway.profile.Switch;
-import io.coffer.gateway.profile.store.Holder;
-import io.coffer.gateway.s3.FakeExchange;
+import io.coffer.gateway.access.settings.Holder;
+import io.coffer.gateway.api.s3.FakeExchange;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.switches.Choices;
+import io.coffer.gateway.core.switches.Switch;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

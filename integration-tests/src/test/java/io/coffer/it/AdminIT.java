@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.suite.Suite;
-import io.coffer.gateway.auth.RequestSigner;
-import io.coffer.gateway.auth.Secret;
-import io.coffer.gateway.http.Header;
-import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.request.QueryParameters;
-import io.coffer.gateway.request.Request;
+import io.coffer.gateway.access.auth.RequestSigner;
+import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.access.request.QueryParameters;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.http.Header;
+import io.coffer.gateway.core.http.Headers;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -233,7 +233,7 @@ final class ArchitectureTest {
 
     private static boolean isOperation(JavaClass candidate) {
         return !candidate.isInterface()
-                && candidate.isAssignableTo("io.coffer.gateway.s3.operation.Operation")
+                && candidate.isAssignableTo("io.coffer.gateway.api.s3.operation.Operation")
                 && candidate.getPackageName().startsWith("io.coffer.gateway.s3.operation");
     }
 

@@ -1,6 +1,6 @@
 package io.coffer.deploy.admin;
 
-import io.coffer.gateway.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.Reach;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 

@@ -1,6 +1,6 @@
 package io.coffer.deploy.admin;
 
-import io.coffer.gateway.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.AdminRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.coffer.deploy.backup;
 
 import io.coffer.common.backup.BackupException;
-import io.coffer.gateway.auth.Secret;
+import io.coffer.gateway.access.auth.Secret;
 import java.net.URI;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;

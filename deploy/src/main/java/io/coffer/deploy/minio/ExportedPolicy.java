@@ -1,7 +1,7 @@
 package io.coffer.deploy.minio;
 
-import io.coffer.gateway.access.policy.MinioDialect;
-import io.coffer.gateway.access.policy.MinioStatement;
+import io.coffer.gateway.core.policy.MinioDialect;
+import io.coffer.gateway.core.policy.MinioStatement;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

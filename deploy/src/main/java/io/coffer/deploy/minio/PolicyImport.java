@@ -1,7 +1,7 @@
 package io.coffer.deploy.minio;
 
-import io.coffer.gateway.access.policy.MinioDialect;
 import io.coffer.gateway.access.rights.BuiltInPolicies;
+import io.coffer.gateway.core.policy.MinioDialect;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

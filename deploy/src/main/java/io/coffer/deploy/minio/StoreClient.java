@@ -1,14 +1,14 @@
 package io.coffer.deploy.minio;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.gateway.auth.RequestSigner;
-import io.coffer.gateway.auth.Secret;
-import io.coffer.gateway.header.UriEncoding;
-import io.coffer.gateway.http.Header;
-import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.minio.BodyKey;
-import io.coffer.gateway.request.QueryParameters;
-import io.coffer.gateway.request.Request;
+import io.coffer.gateway.access.auth.RequestSigner;
+import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.access.request.QueryParameters;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.minio.BodyKey;
+import io.coffer.gateway.core.header.UriEncoding;
+import io.coffer.gateway.core.http.Header;
+import io.coffer.gateway.core.http.Headers;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;

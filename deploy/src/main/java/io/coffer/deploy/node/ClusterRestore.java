@@ -24,7 +24,7 @@ import io.coffer.deploy.backup.RestoreSource;
 import io.coffer.deploy.server.RootCredentials;
 import io.coffer.deploy.server.StartException;
 import io.coffer.deploy.server.StoreRestore;
-import io.coffer.gateway.identity.AccountKeys;
+import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.metaserver.MetaServerIdentity;
 import io.coffer.metaserver.MetadataRestore;
 import io.coffer.metaserver.admission.AuthorityDocument;

@@ -6,11 +6,11 @@ import io.coffer.deploy.server.AuditConfig;
 import io.coffer.deploy.server.CacheConfig;
 import io.coffer.deploy.server.OutboundConfig;
 import io.coffer.deploy.server.ServerConfig;
-import io.coffer.gateway.federation.FederationSettings;
-import io.coffer.gateway.host.HostNames;
-import io.coffer.gateway.profile.Layer;
-import io.coffer.gateway.profile.SwitchKeys;
-import io.coffer.gateway.profile.Switches;
+import io.coffer.gateway.access.federation.FederationSettings;
+import io.coffer.gateway.core.host.HostNames;
+import io.coffer.gateway.core.switches.Layer;
+import io.coffer.gateway.core.switches.SwitchKeys;
+import io.coffer.gateway.core.switches.Switches;
 import java.time.Duration;
 
 /**

@@ -18,7 +18,7 @@ import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.server.StartException;
-import io.coffer.gateway.http.EventLoops;
+import io.coffer.gateway.core.http.EventLoops;
 import io.grpc.Grpc;
 import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;

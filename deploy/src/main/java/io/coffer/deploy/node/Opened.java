@@ -1,6 +1,6 @@
 package io.coffer.deploy.node;
 
-import io.coffer.gateway.http.HttpServer;
+import io.coffer.gateway.core.http.HttpServer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

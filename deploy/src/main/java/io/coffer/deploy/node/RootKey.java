@@ -10,7 +10,7 @@ import io.coffer.deploy.server.KeyChecks;
 import io.coffer.deploy.server.RootCredentials;
 import io.coffer.deploy.server.StartException;
 import io.coffer.gateway.Gateway;
-import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.core.error.RequestException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

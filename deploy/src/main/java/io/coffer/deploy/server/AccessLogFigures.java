@@ -1,7 +1,7 @@
 package io.coffer.deploy.server;
 
 import io.coffer.deploy.server.FigureTable.Figure;
-import io.coffer.gateway.accesslog.LogLedger;
+import io.coffer.gateway.feature.accesslog.LogLedger;
 import io.micrometer.core.instrument.Tags;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.coffer.deploy.server;
 
 import io.coffer.common.unit.DataSize;
-import io.coffer.gateway.outbound.WebClient;
+import io.coffer.gateway.core.outbound.WebClient;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;

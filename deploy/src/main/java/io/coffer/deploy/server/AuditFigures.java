@@ -1,10 +1,10 @@
 package io.coffer.deploy.server;
 
 import io.coffer.deploy.server.FigureTable.Figure;
-import io.coffer.gateway.audit.AuditTrail;
-import io.coffer.gateway.audit.Destination;
-import io.coffer.gateway.audit.DropReason;
-import io.coffer.gateway.audit.Series;
+import io.coffer.gateway.core.audit.AuditTrail;
+import io.coffer.gateway.core.audit.Destination;
+import io.coffer.gateway.core.audit.DropReason;
+import io.coffer.gateway.core.audit.Series;
 import io.micrometer.core.instrument.Tags;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.coffer.deploy.server;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.unit.DataSize;
-import io.coffer.gateway.delivery.cache.CacheSettings;
+import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 
 /**
  * The cache of delivery hosts and websites.

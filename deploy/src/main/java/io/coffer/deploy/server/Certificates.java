@@ -2,10 +2,10 @@ package io.coffer.deploy.server;
 
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.gateway.http.CertificateDirectory;
-import io.coffer.gateway.http.HostCertificate;
-import io.coffer.gateway.http.TlsIdentity;
-import io.coffer.gateway.http.TlsSource;
+import io.coffer.gateway.core.http.CertificateDirectory;
+import io.coffer.gateway.core.http.HostCertificate;
+import io.coffer.gateway.core.http.TlsIdentity;
+import io.coffer.gateway.core.http.TlsSource;
 import java.io.File;
 import java.io.IOException;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package io.coffer.deploy.server;
 
 import io.coffer.common.config.HostPort;
-import io.coffer.gateway.http.ExchangeHandler;
-import io.coffer.gateway.http.HttpErrorRenderer;
-import io.coffer.gateway.http.HttpLimits;
-import io.coffer.gateway.http.HttpServer;
-import io.coffer.gateway.http.TlsSource;
+import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.HttpErrorRenderer;
+import io.coffer.gateway.core.http.HttpLimits;
+import io.coffer.gateway.core.http.HttpServer;
+import io.coffer.gateway.core.http.TlsSource;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -2,8 +2,8 @@ package io.coffer.deploy.server;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.text.SavedText;
-import io.coffer.gateway.federation.FederationSettings;
-import io.coffer.gateway.federation.Sources;
+import io.coffer.gateway.access.federation.FederationSettings;
+import io.coffer.gateway.access.federation.Sources;
 import java.io.IOException;
 
 /** Reads the files that the section {@code federation} names. */

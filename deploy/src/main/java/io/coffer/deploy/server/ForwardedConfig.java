@@ -1,8 +1,8 @@
 package io.coffer.deploy.server;
 
-import io.coffer.gateway.http.ExchangeHandler;
-import io.coffer.gateway.http.ForwardedHeader;
-import io.coffer.gateway.http.ForwardingProxies;
+import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.ForwardedHeader;
+import io.coffer.gateway.core.http.ForwardingProxies;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.coffer.deploy.server;
 
-import io.coffer.gateway.access.policy.IpRange;
-import io.coffer.gateway.outbound.Outbound;
+import io.coffer.gateway.core.outbound.Outbound;
+import io.coffer.gateway.core.policy.IpRange;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.coffer.deploy.server;
 
-import io.coffer.gateway.access.policy.IpRange;
+import io.coffer.gateway.core.policy.IpRange;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.function.Predicate;

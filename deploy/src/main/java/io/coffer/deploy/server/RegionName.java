@@ -1,6 +1,6 @@
 package io.coffer.deploy.server;
 
-import io.coffer.gateway.host.Regions;
+import io.coffer.gateway.core.host.Regions;
 
 /** Refuses a configured region that is no name of one. */
 public final class RegionName {

@@ -1,7 +1,7 @@
 package io.coffer.deploy.server;
 
-import io.coffer.gateway.profile.Switch;
-import io.coffer.gateway.profile.Switches;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.switches.Switches;
 import java.security.SecureRandom;
 import java.util.Map;
 

@@ -1,10 +1,10 @@
 package io.coffer.deploy.server;
 
 import io.coffer.common.config.HostPort;
-import io.coffer.gateway.profile.Choices;
-import io.coffer.gateway.profile.Switch;
-import io.coffer.gateway.profile.SwitchNotes;
-import io.coffer.gateway.profile.Switches;
+import io.coffer.gateway.core.switches.Choices;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.switches.SwitchNotes;
+import io.coffer.gateway.core.switches.Switches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -9,7 +9,7 @@ import io.coffer.deploy.node.RestoreCommand;
 import io.coffer.deploy.server.AcceptedLosses;
 import io.coffer.deploy.server.CofferServer;
 import io.coffer.deploy.server.ServerConfig;
-import io.coffer.gateway.request.QueryParameters;
+import io.coffer.gateway.access.request.QueryParameters;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

@@ -19,7 +19,7 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.server.CofferServer;
 import io.coffer.deploy.server.ServerConfig;
-import io.coffer.gateway.request.QueryParameters;
+import io.coffer.gateway.access.request.QueryParameters;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,13 +2,13 @@ package io.coffer.deploy.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.coffer.gateway.http.Exchange;
-import io.coffer.gateway.http.ExchangeHandler;
-import io.coffer.gateway.http.Headers;
-import io.coffer.gateway.http.HttpErrorRenderer;
-import io.coffer.gateway.http.HttpLimits;
-import io.coffer.gateway.http.HttpServer;
-import io.coffer.gateway.http.ResponseHead;
+import io.coffer.gateway.core.http.Exchange;
+import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.http.HttpErrorRenderer;
+import io.coffer.gateway.core.http.HttpLimits;
+import io.coffer.gateway.core.http.HttpServer;
+import io.coffer.gateway.core.http.ResponseHead;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

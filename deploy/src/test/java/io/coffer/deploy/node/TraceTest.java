@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.coffer.deploy.node.TraceCollector.Received;
 import io.coffer.deploy.server.ServerConfig;
-import io.coffer.gateway.http.Header;
+import io.coffer.gateway.core.http.Header;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;

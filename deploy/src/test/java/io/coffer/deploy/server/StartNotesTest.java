@@ -2,9 +2,9 @@ package io.coffer.deploy.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.gateway.profile.Layer;
-import io.coffer.gateway.profile.SwitchNotes;
-import io.coffer.gateway.profile.Switches;
+import io.coffer.gateway.core.switches.Layer;
+import io.coffer.gateway.core.switches.SwitchNotes;
+import io.coffer.gateway.core.switches.Switches;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -19,7 +19,7 @@ import io.coffer.common.metadata.account.AccountsReply;
 import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.seal.ClusterKey;
-import io.coffer.gateway.http.TlsIdentity;
+import io.coffer.gateway.core.http.TlsIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

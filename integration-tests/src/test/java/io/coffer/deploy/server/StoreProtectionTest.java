@@ -12,7 +12,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.time.WallClock;
-import io.coffer.gateway.client.MetadataService;
+import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.time.Duration;
 import java.util.List;

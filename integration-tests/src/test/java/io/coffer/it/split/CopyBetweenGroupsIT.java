@@ -8,7 +8,7 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.suite.Suite;
-import io.coffer.gateway.s3.S3Settings;
+import io.coffer.gateway.api.s3.S3Settings;
 import io.coffer.it.OwnStore;
 import io.coffer.it.store.RawRequest;
 import io.coffer.it.store.RawResponse;

@@ -8,7 +8,7 @@ import io.coffer.common.metadata.encryption.FindSeals;
 import io.coffer.common.metadata.encryption.SealTable;
 import io.coffer.common.metadata.encryption.SealedRow;
 import io.coffer.common.suite.Suite;
-import io.coffer.gateway.s3.S3Settings;
+import io.coffer.gateway.api.s3.S3Settings;
 import io.coffer.it.OwnStore;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;

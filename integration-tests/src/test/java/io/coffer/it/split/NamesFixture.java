@@ -2,9 +2,9 @@ package io.coffer.it.split;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.gateway.audit.AuditEvent;
-import io.coffer.gateway.profile.Layer;
-import io.coffer.gateway.s3.S3Settings;
+import io.coffer.gateway.api.s3.S3Settings;
+import io.coffer.gateway.core.audit.AuditEvent;
+import io.coffer.gateway.core.switches.Layer;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import java.nio.file.Path;

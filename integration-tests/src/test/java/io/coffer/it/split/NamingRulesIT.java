@@ -10,7 +10,7 @@ import com.amazonaws.client.builder.AwsClientBuilder;
 import com.amazonaws.services.s3.AmazonS3;
 import com.amazonaws.services.s3.AmazonS3ClientBuilder;
 import io.coffer.common.suite.Suite;
-import io.coffer.gateway.audit.AuditEvent;
+import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.it.OwnStore;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;

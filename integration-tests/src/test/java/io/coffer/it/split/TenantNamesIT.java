@@ -4,7 +4,7 @@ import static io.coffer.it.store.S3Assertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.suite.Suite;
-import io.coffer.gateway.audit.AuditEvent;
+import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.it.OwnStore;
 import io.coffer.it.store.RawRequest;
 import io.coffer.it.store.RawResponse;

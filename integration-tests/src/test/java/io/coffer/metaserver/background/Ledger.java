@@ -21,7 +21,7 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
-import io.coffer.gateway.client.MetadataService;
+import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import io.coffer.metaserver.memory.MetadataCall;

@@ -33,7 +33,7 @@ import io.coffer.common.placement.VolumePlan;
 import io.coffer.common.repair.RepairOutlook;
 import io.coffer.common.repair.StandInBacklog;
 import io.coffer.common.time.ManualTime;
-import io.coffer.gateway.admin.cluster.Redundancy;
+import io.coffer.gateway.api.admin.cluster.Redundancy;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.LedGroups;
 import io.coffer.metaserver.memory.MemoryMetadata;

@@ -5,7 +5,7 @@ import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.time.ManualTime;
-import io.coffer.gateway.error.RequestException;
+import io.coffer.gateway.core.error.RequestException;
 import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;

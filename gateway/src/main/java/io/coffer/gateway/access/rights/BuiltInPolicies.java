@@ -3,7 +3,7 @@ package io.coffer.gateway.access.rights;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.identity.EntityInfo;
 import io.coffer.common.metadata.identity.ManagedPolicy;
-import io.coffer.gateway.access.policy.IdentityPolicy;
+import io.coffer.gateway.core.policy.IdentityPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

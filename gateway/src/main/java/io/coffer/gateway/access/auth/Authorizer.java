@@ -1,0 +1,239 @@
+package io.coffer.gateway.access.auth;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.AccessQuestion;
+import io.coffer.gateway.access.request.Permit;
+import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.access.share.PolicyMemory;
+import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.core.acl.AclMode;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.BucketPolicy;
+import io.coffer.gateway.core.policy.ConditionKey;
+import io.coffer.gateway.core.policy.Evaluator;
+import io.coffer.gateway.core.policy.MinioDialect;
+import io.coffer.gateway.core.policy.PolicyFacts;
+import io.coffer.gateway.core.policy.Principal;
+import io.coffer.gateway.core.policy.Question;
+import io.coffer.gateway.core.policy.Resource;
+import io.coffer.gateway.core.policy.ResourceRules;
+import io.coffer.gateway.core.policy.Verdict;
+import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.core.switches.Choices.BucketNaming;
+import io.coffer.gateway.core.switches.Switch;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one decision whether an S3 request may do what it asks; what no rule allows is denied. For each action that the request needs, the
+ * {@link Evaluator} combines the sender's own policies with what {@link BucketRules} says for the owners of the bucket and the object. The root
+ * of a bucket's account can always read, replace and remove the bucket's policy, whatever that says. Anonymous requests may neither list buckets nor
+ * create them. The buckets of a disabled account or tenant are closed to everybody. Thread-safe.
+ */
+public final class Authorizer implements AccessCheck {
+    /** What a bucket's policy can't take from the root of its account: else nobody could ever mend it. */
+    private static final Set<String> OWNERS_WAY_BACK =
+            Set.of("s3:GetBucketPolicy", "s3:PutBucketPolicy", "s3:DeleteBucketPolicy");
+
+    /** What can be asked without a bucket: to list buckets, to create one, and what the new one may be given at once. */
+    private static final Set<String> WITHOUT_BUCKET = Set.of(
+            "s3:ListAllMyBuckets",
+            "s3:CreateBucket",
+            "s3:PutBucketAcl",
+            "s3:PutBucketObjectLockConfiguration",
+            "s3:PutBucketOwnershipControls",
+            "s3:PutBucketVersioning",
+            "s3:TagResource");
+
+    private static final String LIST_BUCKETS = "s3:ListAllMyBuckets";
+    private static final ConditionKey ACCESSIBLE_ONLY =
+            new ConditionKey(ConditionKey.Name.OTHER, MinioDialect.ACCESSIBLE_ONLY);
+    private static final Set<String> LIST = Set.of("s3:ListBucket");
+    private static final Decision ALLOWED = new Decision.Allowed(Permit.ANY);
+    private static final String SUSPENDED = "the account that owns the bucket, or its tenant, is disabled";
+
+    private final ResourceFacts resources;
+    private final Shares shares;
+    private final BucketRules.Cluster cluster;
+
+    /** A reason is put into words only for those who ask {@link #require}. */
+    private sealed interface Decision {
+        record Allowed(Permit permit) implements Decision {}
+
+        record Refused(Supplier<String> why) implements Decision {}
+    }
+
+    /** With shares of its own. */
+    public Authorizer(ResourceFacts resources) {
+        this(resources, Shares.standard());
+    }
+
+    public Authorizer(ResourceFacts resources, Shares shares) {
+        this.shares = shares;
+        this.resources = resources;
+        this.cluster = new BucketRules.Cluster(resources, new PublicAccess(resources), this);
+    }
+
+    /**
+     * Null when it isn't allowed.
+     *
+     * @throws RequestException when what decides can't be told now
+     */
+    @Override
+    public @Nullable Permit ask(AccessQuestion request) throws RequestException {
+        return decide(request, null) instanceof Decision.Allowed(Permit permit) ? permit : null;
+    }
+
+    /**
+     * AccessDenied, with the reason for the operator, unless the request is allowed.
+     *
+     * @throws RequestException also when what decides can't be told now
+     */
+    @Override
+    public Permit require(AccessQuestion request) throws RequestException {
+        return switch (decide(request, null)) {
+            case Decision.Allowed(Permit permit) -> permit;
+            case Decision.Refused(Supplier<String> why) -> throw denied(why.get());
+        };
+    }
+
+    private static RequestException denied(String why) {
+        return new RequestException(RequestError.ACCESS_DENIED).because(why);
+    }
+
+    /** @param prefix the value of {@code s3:prefix} in place of the request's own; null for that */
+    private Decision decide(AccessQuestion request, @Nullable String prefix) throws RequestException {
+        if (request.actions().isEmpty()) {
+            return new Decision.Refused(() -> "nothing says which permission it takes");
+        }
+        Bucket bucket = request.bucket();
+        if (bucket == null) {
+            return decideWithoutBucket(request);
+        }
+        Identity identity = request.identity();
+        boolean owner = isOwner(request, bucket);
+        boolean wayBack = owner
+                && identity.principal() instanceof Principal.Root
+                && OWNERS_WAY_BACK.containsAll(request.actions());
+        BucketPolicy policy = wayBack ? null : resources.policy(bucket);
+        boolean alone = owner && identity.rights().isUnlimited() && policy == null;
+        if (alone && (wayBack || cluster.lists(bucket) != AclMode.FULL)) {
+            return ALLOWED;
+        }
+        RequestFacts facts = new RequestFacts(request, resources, prefix, shares.decisions());
+        if (!bucket.tenant().isEmpty() && !bucket.tenant().equals(identity.tenant()) && facts.leavesHostUnsigned()) {
+            return new Decision.Refused(
+                    () -> "a signature of version 2 doesn't say that the bucket of another tenant is meant");
+        }
+        BucketRules rules = new BucketRules(cluster, request, bucket, owner, policy, facts);
+        Resource resource = Resource.InS3.of(bucket, request.key(), identity.tenant());
+        try (PolicyMemory.Lease _ = shares.policies().hold(identity, bucket, policy)) {
+            Decision decision = evaluate(request, resource, facts, rules);
+            if (decision instanceof Decision.Refused && facts.encryption().adoptUpload()) {
+                decision = evaluate(request, resource, facts, rules);
+            }
+            // The owner's own keys were checked with their signature.
+            return !owner && decision instanceof Decision.Allowed && resources.isSuspended(bucket.owner())
+                    ? new Decision.Refused(() -> SUSPENDED)
+                    : decision;
+        }
+    }
+
+    private Decision decideWithoutBucket(AccessQuestion request) throws RequestException {
+        if (!(request.identity() instanceof Identity.Signed signed) || !WITHOUT_BUCKET.containsAll(request.actions())) {
+            return new Decision.Refused(() -> "only signed requests may list buckets and create them");
+        }
+        if (signed.rights().isUnlimited()) {
+            return ALLOWED;
+        }
+        String name = request.resource().bucketName();
+        boolean anyCase = request.request().switches().get(Switch.BUCKET_NAMING) == BucketNaming.B2STYLE;
+        Resource resource = name == null ? Resource.ALL_BUCKETS : new Resource.InS3(name, null, anyCase);
+        RequestFacts facts = new RequestFacts(request, resources, null, shares.decisions());
+        ResourceRules rules = Evaluator.ownedBy(signed.accountId());
+        Decision decision = evaluate(request, resource, facts, rules);
+        if (decision instanceof Decision.Refused && request.actions().equals(Set.of(LIST_BUCKETS))) {
+            Question some = new Question(signed.principal(), LIST_BUCKETS, resource, new AccessibleOnly(facts));
+            if (Evaluator.decide(some, signed.rights(), rules).isAllowed()) {
+                return new Decision.Allowed(Permit.NOTHING);
+            }
+        }
+        return decision;
+    }
+
+    /** The facts of a ListBuckets that shows only the buckets that its sender may use. */
+    private record AccessibleOnly(PolicyFacts facts) implements PolicyFacts {
+        @Override
+        public @Nullable String value(ConditionKey key) throws RequestException {
+            return key.equals(ACCESSIBLE_ONLY) ? "true" : facts.value(key);
+        }
+
+        @Override
+        public List<String> values(ConditionKey key) throws RequestException {
+            return key.equals(ACCESSIBLE_ONLY) ? List.of("true") : facts.values(key);
+        }
+
+        @Override
+        public void pause() throws RequestException {
+            facts.pause();
+        }
+    }
+
+    private static Decision evaluate(AccessQuestion request, Resource resource, RequestFacts facts, ResourceRules rules)
+            throws RequestException {
+        Identity identity = request.identity();
+        for (String action : RequiredActions.of(request)) {
+            facts.deciding(action);
+            Question question = new Question(identity.principal(), action, resource, facts);
+            Verdict verdict = Evaluator.decide(question, identity.rights(), rules);
+            if (!verdict.isAllowed()) {
+                return new Decision.Refused(verdict::why);
+            }
+        }
+        return new Decision.Allowed(facts.permit());
+    }
+
+    /** AccessDenied when no part of the request can be allowed, whatever it will turn out to act on. */
+    @Override
+    public Permit requirePossible(AccessQuestion request) throws RequestException {
+        Bucket bucket = request.bucket();
+        if (bucket == null) {
+            return request.identity() instanceof Identity.Signed ? Permit.ANY : require(request);
+        }
+        boolean possible = isOwner(request, bucket)
+                || resources.policy(bucket) != null
+                || cluster.lists(bucket) != AclMode.DISABLED && resources.acl(bucket) != null;
+        if (!possible) {
+            throw denied("the bucket belongs to another account, and neither a policy nor a grant opens it");
+        }
+        if (!isOwner(request, bucket) && resources.isSuspended(bucket.owner())) {
+            throw denied(SUSPENDED);
+        }
+        return Permit.ANY;
+    }
+
+    private static boolean isOwner(AccessQuestion request, Bucket bucket) {
+        return request.identity() instanceof Identity.Signed signed
+                && signed.accountId().equals(bucket.owner());
+    }
+
+    /**
+     * Whether who asks for what isn't there may be told so: only who may list the bucket. For a holder of policies it is enough that they let it
+     * list with the key as the prefix, which would tell the same. Tools that are confined to a prefix ask for missing keys all the time.
+     */
+    @Override
+    public boolean mayKnowWhatIsMissing(AccessQuestion request) throws RequestException {
+        Bucket bucket = request.bucket();
+        if (bucket == null) {
+            return true;
+        }
+        AccessQuestion listing = request.withActions(LIST, new Target.BucketTarget(bucket.name()));
+        boolean hasPolicies = request.identity() instanceof Identity.Signed signed
+                && !signed.rights().isUnlimited();
+        return ask(listing) != null || hasPolicies && decide(listing, request.key()) instanceof Decision.Allowed;
+    }
+}

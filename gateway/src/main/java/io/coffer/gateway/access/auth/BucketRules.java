@@ -1,0 +1,228 @@
+package io.coffer.gateway.access.auth;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.AccessControlList.Permission;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.AccessQuestion;
+import io.coffer.gateway.core.acl.AclMode;
+import io.coffer.gateway.core.acl.AclRules;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.BucketPolicy;
+import io.coffer.gateway.core.policy.Grant;
+import io.coffer.gateway.core.policy.Match;
+import io.coffer.gateway.core.policy.Naming;
+import io.coffer.gateway.core.policy.Principal;
+import io.coffer.gateway.core.policy.Question;
+import io.coffer.gateway.core.policy.ResourceRules;
+import io.coffer.gateway.core.switches.Switch;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the owners of a bucket and of an object say about one request: the bucket's policy, access control lists, public-access blocks, and
+ * that whoever began an upload may end it. Where lists count, only an object's owner says who may read it and its grants. Used by the request's thread.
+ */
+final class BucketRules implements ResourceRules {
+    /** Who may write into a bucket may delete its own objects there. */
+    private static final String DELETE = "s3:DeleteObject";
+
+    private static final String PUT = "s3:PutObject";
+    private static final String PUT_ACL = "s3:PutObjectAcl";
+
+    /** What the account that began an upload may do with it. */
+    private static final Set<String> INITIATORS = Set.of("s3:AbortMultipartUpload", "s3:ListMultipartUploadParts");
+
+    private final Cluster cluster;
+    private final AccessQuestion request;
+    private final Bucket bucket;
+    private final boolean owner;
+    private final @Nullable BucketPolicy policy;
+    private final RequestFacts facts;
+    private final AclMode lists;
+
+    /** What kept the last action from being granted although a rule would allow it. */
+    private Hindrance hindrance = Hindrance.NONE;
+
+    private enum Hindrance {
+        NONE,
+        RESTRICTED,
+        OBJECT_OF_ANOTHER,
+        PUBLIC_GRANT_IGNORED
+    }
+
+    /** What is the same for all requests. */
+    record Cluster(ResourceFacts resources, PublicAccess publicAccess, AccessCheck access) {
+        /** The lists that count in the bucket. Only with all of them may an object belong to somebody else than its bucket. */
+        AclMode lists(Bucket bucket) throws RequestException {
+            return isEnforced(bucket)
+                    ? AclMode.DISABLED
+                    : resources.switches(bucket).get(Switch.ACL_MODE);
+        }
+    }
+
+    private static boolean isEnforced(Bucket bucket) {
+        return bucket.settings().ownership() == ObjectOwnership.BUCKET_OWNER_ENFORCED;
+    }
+
+    /** @param owner whether the sender belongs to the account that owns the bucket */
+    BucketRules(
+            Cluster cluster,
+            AccessQuestion request,
+            Bucket bucket,
+            boolean owner,
+            @Nullable BucketPolicy policy,
+            RequestFacts facts)
+            throws RequestException {
+        this.lists = cluster.lists(bucket);
+        this.cluster = cluster;
+        this.request = request;
+        this.bucket = bucket;
+        this.owner = owner;
+        this.policy = policy;
+        this.facts = facts;
+    }
+
+    @Override
+    public @Nullable Match denial(Question question) throws RequestException {
+        return policy == null ? null : policy.denial(question, owner);
+    }
+
+    @Override
+    public boolean isOwn(Question question) throws RequestException {
+        return owner && !isOthersAffair(question.action());
+    }
+
+    @Override
+    public Grant grant(Question question) throws RequestException {
+        hindrance = Hindrance.NONE;
+        if (!owner
+                && policy != null
+                && policy.isPublic()
+                && cluster.publicAccess.of(bucket).restrictPublicBuckets()) {
+            hindrance = Hindrance.RESTRICTED;
+            return Grant.NONE;
+        }
+        String action = question.action();
+        Grant byPolicy = policy == null ? Grant.NONE : policy.grant(question, owner);
+        if ((owner || byPolicy.naming() != Naming.NONE) && isOthersAffair(action)) {
+            hindrance = Hindrance.OBJECT_OF_ANOTHER;
+            byPolicy = Grant.NONE;
+        }
+        // Only in the bucket's own account can a grant to everybody allow more than the policy does.
+        if (byPolicy.naming() == Naming.SESSION || !owner && byPolicy.naming() != Naming.NONE) {
+            return byPolicy;
+        }
+        Grant other =
+                INITIATORS.contains(action) ? toAccountIf(began(question.who())) : byLists(question.who(), action);
+        return other.naming().isCloserThan(byPolicy.naming()) ? other : byPolicy;
+    }
+
+    @Override
+    public String whyNoGrant(Question question) {
+        String action = question.action();
+        return switch (hindrance) {
+            case RESTRICTED ->
+                "the bucket's policy is public, and a public-access block (RestrictPublicBuckets) of the bucket"
+                        + " or of its owner's account, or s3.public-access, lets nobody in but the owner";
+            case OBJECT_OF_ANOTHER ->
+                "the object belongs to another account than its bucket, and that hasn't granted " + action;
+            case PUBLIC_GRANT_IGNORED ->
+                nothingAllows(action)
+                        + ", a public-access block (IgnorePublicAcls) or s3.public-access has a public grant ignored";
+            case NONE -> nothingAllows(action);
+        };
+    }
+
+    private String nothingAllows(String action) {
+        String grants = lists != AclMode.DISABLED
+                ? "no grant allows it"
+                : "grants don't count ("
+                        + (isEnforced(bucket) ? "object ownership BucketOwnerEnforced" : "s3.acl-mode")
+                        + ")";
+        return "nothing allows " + action + ": the bucket belongs to account " + bucket.owner() + ", "
+                + (policy == null ? "it has no policy" : "no statement of its policy allows it") + ", " + grants;
+    }
+
+    /** Whether only the owner of the object says who may do this to it, and the bucket's owner is somebody else. */
+    private boolean isOthersAffair(String action) throws RequestException {
+        if (lists != AclMode.FULL || AclRules.onObject(action) == null || listsWhatItWrites(action)) {
+            return false;
+        }
+        ObjectVersion version = facts.version();
+        return version != null && !version.owner().equals(bucket.owner());
+    }
+
+    /** Whether an action is to give a list to the object that the request writes, which isn't the one that is there. */
+    private boolean listsWhatItWrites(String action) {
+        return action.equals(PUT_ACL) && request.actions().contains(PUT);
+    }
+
+    private boolean began(Principal who) throws RequestException {
+        AccountId account = who.account();
+        return account != null && account.equals(facts.initiator());
+    }
+
+    private boolean ownsObject(Principal who) throws RequestException {
+        ObjectVersion version = facts.version();
+        return version != null && version.owner().equals(who.account());
+    }
+
+    private static Grant toAccountIf(boolean granted) {
+        return granted ? Grant.TO_ACCOUNT : Grant.NONE;
+    }
+
+    private Grant byLists(Principal who, String action) throws RequestException {
+        if (lists == AclMode.DISABLED) {
+            return Grant.NONE;
+        }
+        Permission onBucket = AclRules.onBucket(listsWhatItWrites(action) ? PUT : action);
+        if (onBucket != null) {
+            return byList(who, cluster.resources.acl(bucket), onBucket);
+        }
+        if (action.equals(DELETE)) {
+            // It is the account that owns the object, so its users need a policy even where everybody may write.
+            Grant writing = byList(who, cluster.resources.acl(bucket), Permission.WRITE);
+            return toAccountIf(writing.naming() != Naming.NONE && ownsObject(who));
+        }
+        Permission onObject = AclRules.onObject(action);
+        if (onObject == null) {
+            return Grant.NONE;
+        }
+        if (lists == AclMode.BUCKET_ONLY) {
+            return byList(who, cluster.resources.acl(bucket), onObject);
+        }
+        ObjectVersion version = facts.version();
+        if (version == null) {
+            // The operation tells so. The permit keeps it from what has come meanwhile, which nobody has decided about.
+            return toAccountIf(cluster.access.mayKnowWhatIsMissing(request));
+        }
+        AccessControlList acl = version.attributes().acl();
+        Grant listed = byList(who, acl, onObject);
+        boolean aboutGrants = onObject == Permission.READ_ACP || onObject == Permission.WRITE_ACP;
+        return listed.naming() != Naming.NONE ? listed : toAccountIf(ownsObject(who) && (acl == null || aboutGrants));
+    }
+
+    private Grant byList(Principal who, @Nullable AccessControlList acl, Permission permission)
+            throws RequestException {
+        if (acl == null) {
+            return Grant.NONE;
+        }
+        boolean signed = who.account() != null;
+        boolean named = signed && AclRules.grantsToAccount(acl, who.canonicalId(), permission);
+        // A public grant costs a look at the blocks, which is spared where it could allow nothing more.
+        if (named && !owner || !AclRules.grantsToPublic(acl, signed, permission)) {
+            return toAccountIf(named);
+        }
+        if (!cluster.publicAccess.of(bucket).ignorePublicAcls()) {
+            return Grant.TO_EVERYBODY;
+        }
+        if (hindrance == Hindrance.NONE) {
+            hindrance = Hindrance.PUBLIC_GRANT_IGNORED;
+        }
+        return toAccountIf(named);
+    }
+}

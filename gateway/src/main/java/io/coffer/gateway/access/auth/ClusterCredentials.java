@@ -1,0 +1,326 @@
+package io.coffer.gateway.access.auth;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.identity.IdentityChangesReply;
+import io.coffer.common.metadata.identity.IdentityQuery;
+import io.coffer.common.metadata.identity.Session;
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.access.share.PolicyCounts;
+import io.coffer.gateway.access.share.Turns;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The keys and sessions that a gateway is using. What it knows is believed for {@link #MAX_AGE_MILLIS} from when it was asked for or last
+ * confirmed. {@link #watch} confirms all of it with one question, which tells what has changed, so that requests need not ask. Where nobody
+ * watches, one caller per key asks again while the others go on. Thread-safe.
+ */
+public final class ClusterCredentials implements CredentialSource {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterCredentials.class);
+
+    /** How often {@link #watch} should be called. */
+    public static final Duration WATCH_EVERY = Duration.ofMillis(400);
+
+    /** From this age on, one caller asks again for what the watch does not confirm. */
+    static final long FRESH_MILLIS = 750;
+
+    /** Nothing older is believed. */
+    static final long MAX_AGE_MILLIS = 1500;
+
+    /** The most keys that are remembered as unknown. They are kept apart, so that strangers push out nobody. */
+    static final int MAX_REMEMBERED = 10_000;
+
+    /** The memory for known keys and sessions: some 15,000 with short policies. Beyond it, the tenant that holds most loses its oldest. */
+    static final long MAX_BYTES = 48L << 20;
+
+    /** What is not used for so long is forgotten, so that an idle gateway stops asking. */
+    private static final long IDLE_MILLIS = Duration.ofMinutes(30).toMillis();
+
+    /** The reply for one key can have 2 MiB. The tenant of a key is unknown before it, so keys take turns, and sessions by their accounts. */
+    final Turns loads = new Turns("loads of keys", new Turns.Limits(64, 64, 2048, Duration.ofSeconds(20)));
+
+    private final MetadataService metadata;
+    final CredentialLoader loader;
+    private final SessionTokens tokens;
+    private final InstantSource clock;
+
+    /** By access key, or by {@link Token}. Changed under {@link #changing}. */
+    private final Map<Object, Entry> known = new ConcurrentHashMap<>();
+
+    private final Map<Object, Entry> unknown = new ConcurrentHashMap<>();
+    private final ReentrantLock changing = new ReentrantLock();
+    private final ReentrantLock watching = new ReentrantLock();
+    private final AtomicLong watches = new AtomicLong();
+
+    /** By {@link Party#group}. Guarded by {@link #changing}, as is the sum of their bytes. */
+    private final Map<String, Holding> holdings = new HashMap<>();
+
+    private long bytes;
+
+    /** Up to which revision the changes have been applied to {@link #known}; -1 before the first answer. */
+    private volatile long revision = -1;
+
+    private volatile long confirmedMillis;
+
+    private record Token(String text, SessionTokens.Use use) {
+        @Override
+        public String toString() {
+            return "Token[hidden]";
+        }
+    }
+
+    /** The memory of the known keys and sessions of one tenant, or of an account without a tenant. */
+    private static final class Holding {
+        final PolicyCounts policies = new PolicyCounts();
+        long bytes;
+    }
+
+    private static final class Entry {
+        final CredentialLoader.Loaded loaded;
+        final long askedMillis;
+
+        /** Whether the watch will hear of every change after it was read. */
+        final boolean watched;
+
+        final AtomicBoolean renewing = new AtomicBoolean();
+        volatile long usedMillis;
+
+        Entry(CredentialLoader.Loaded loaded, long askedMillis, boolean watched) {
+            this.loaded = loaded;
+            this.askedMillis = askedMillis;
+            this.watched = watched;
+            this.usedMillis = askedMillis;
+        }
+    }
+
+    public ClusterCredentials(MetadataService metadata, SecretSealer sealer, InstantSource clock) {
+        this.metadata = metadata;
+        this.loader = new CredentialLoader(metadata, sealer);
+        this.tokens = new SessionTokens(sealer);
+        this.clock = clock;
+    }
+
+    @Override
+    public Optional<Credential> find(String accessKey) throws RequestException {
+        long now = clock.millis();
+        Entry entry = believed(accessKey, now);
+        if (entry != null) {
+            return Optional.ofNullable(entry.loaded.credential());
+        }
+        try (Turns.Turn _ = loads.enter(new Party(accessKey, ""))) {
+            return remember(accessKey, loader.key(accessKey, revision >= 0), now);
+        }
+    }
+
+    @Override
+    public Optional<Credential> findSession(String token, SessionTokens.Use use) throws RequestException {
+        long now = clock.millis();
+        Token name = new Token(token, use);
+        Entry entry = believed(name, now);
+        if (entry != null) {
+            return Optional.ofNullable(entry.loaded.credential());
+        }
+        Session session = tokens.open(token, use).orElse(null);
+        if (session == null) {
+            return Optional.empty();
+        }
+        if (now >= session.expiresMillis()) {
+            throw new RequestException(RequestError.EXPIRED_TOKEN);
+        }
+        // An ended session is remembered by its short key, since unknown entries are bounded only by their number.
+        Token ended = new Token(session.accessKey(), use);
+        if (believed(ended, now) != null) {
+            return Optional.empty();
+        }
+        try (Turns.Turn _ = loads.enter(new Party(session.account().value(), ""))) {
+            CredentialLoader.Loaded loaded = loader.session(session);
+            return remember(loaded.credential() == null ? ended : name, loaded, now);
+        }
+    }
+
+    @Override
+    public Optional<Session> readSession(String token, SessionTokens.Use use) {
+        return tokens.open(token, use);
+    }
+
+    private @Nullable Entry believed(Object name, long now) {
+        Entry entry = known.get(name);
+        if (entry == null) {
+            entry = unknown.get(name);
+        }
+        if (entry == null) {
+            return null;
+        }
+        if (now - entry.usedMillis > MAX_AGE_MILLIS) {
+            entry.usedMillis = now;
+        }
+        // The watch drops what has changed before it confirms the rest, so an entry counts only if it is still there
+        // afterwards.
+        boolean confirmed =
+                entry.watched && isWithin(now - confirmedMillis, MAX_AGE_MILLIS) && entry.equals(known.get(name));
+        long age = now - entry.askedMillis;
+        return confirmed
+                        || isWithin(age, FRESH_MILLIS)
+                        || isWithin(age, MAX_AGE_MILLIS) && !entry.renewing.compareAndSet(false, true)
+                ? entry
+                : null;
+    }
+
+    /** A negative age comes from a clock that was set back; then nothing is known of the age. */
+    private static boolean isWithin(long age, long limit) {
+        return age >= 0 && age < limit;
+    }
+
+    /** @param askedMillis from before the question, because the answer may be as old as that */
+    private Optional<Credential> remember(Object name, CredentialLoader.Loaded loaded, long askedMillis) {
+        changing.lock();
+        try {
+            forget(name);
+            if (loaded.credential() == null) {
+                if (unknown.size() >= MAX_REMEMBERED) {
+                    unknown.clear();
+                }
+                unknown.put(name, new Entry(loaded, askedMillis, false));
+                return Optional.empty();
+            }
+            unknown.remove(name);
+            known.put(name, new Entry(loaded, askedMillis, revision >= 0 && loaded.revision() >= revision));
+            count(name, loaded, true);
+            if (bytes > MAX_BYTES) {
+                makeRoom();
+            }
+            return Optional.of(loaded.credential());
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    private static Identity holder(CredentialLoader.Loaded loaded) {
+        return Objects.requireNonNull(loaded.credential()).identity();
+    }
+
+    private void count(Object name, CredentialLoader.Loaded loaded, boolean added) {
+        Identity holder = holder(loaded);
+        String group = Party.of(holder).group();
+        Holding holding = holdings.computeIfAbsent(group, _ -> new Holding());
+        long own = loaded.bytes() + (name instanceof Token token ? 2L * token.text.length() : 0);
+        long change =
+                added ? own + holding.policies.add(holder.rights()) : -own - holding.policies.remove(holder.rights());
+        holding.bytes += change;
+        bytes += change;
+        if (holding.bytes == 0) {
+            holdings.remove(group);
+        }
+    }
+
+    private void makeRoom() {
+        record Use(Object name, String group, long millis) {}
+        record Candidates(Holding holding, Queue<Use> oldestFirst) {}
+        Queue<Candidates> largestFirst = new PriorityQueue<>(Comparator.comparingLong(one -> -one.holding().bytes));
+        known.entrySet().stream()
+                .map(one -> new Use(
+                        one.getKey(), Party.of(holder(one.getValue().loaded)).group(), one.getValue().usedMillis))
+                .sorted(Comparator.comparingLong(Use::millis))
+                .collect(Collectors.groupingBy(Use::group, Collectors.toCollection(ArrayDeque::new)))
+                .forEach((group, uses) ->
+                        largestFirst.add(new Candidates(Objects.requireNonNull(holdings.get(group)), uses)));
+        while (bytes > MAX_BYTES / 4 * 3) {
+            Candidates largest = largestFirst.remove();
+            forget(largest.oldestFirst().remove().name());
+            if (!largest.oldestFirst().isEmpty()) {
+                largestFirst.add(largest);
+            }
+        }
+    }
+
+    private void forget(Object name) {
+        Entry entry = known.remove(name);
+        if (entry != null) {
+            count(name, entry.loaded, false);
+        }
+    }
+
+    private void forgetIf(Predicate<Entry> outdated) {
+        changing.lock();
+        try {
+            known.forEach((name, entry) -> {
+                if (outdated.test(entry)) {
+                    forget(name);
+                }
+            });
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    /** Asks what has changed, forgets that, and confirms the rest. Without an answer nothing is confirmed, and requests soon ask for themselves. */
+    public void watch() {
+        long before = watches.get();
+        watching.lock();
+        try {
+            // A watch that began after this call has already done its work.
+            if (watches.get() == before) {
+                if (watches.incrementAndGet() % 1000 == 0) {
+                    long now = clock.millis();
+                    forgetIf(entry -> now - entry.usedMillis > IDLE_MILLIS);
+                }
+                if (!known.isEmpty() && metadata.hasReached(KnownVersions.IDENTITIES)) {
+                    followChanges();
+                }
+            }
+        } catch (RefusedException | RequestException e) {
+            LOG.debug("no word of changes to identities", e);
+        } finally {
+            watching.unlock();
+        }
+    }
+
+    private void followChanges() throws RefusedException, RequestException {
+        long asked = clock.millis();
+        IdentityChangesReply changes = metadata.ask(new IdentityQuery.GetIdentityChanges(revision));
+        Set<String> changed = new HashSet<>(changes.subjects());
+        changing.lock();
+        try {
+            if (!changes.complete() || !changed.isEmpty()) {
+                forgetIf(entry -> !changes.complete()
+                        || entry.loaded.revision() < changes.revision()
+                                && entry.loaded.subjects().stream().anyMatch(changed::contains));
+            }
+            revision = changes.revision();
+            confirmedMillis = asked;
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    /** Makes this gateway know at once of a change that it has just made. The others learn of it by their watch. */
+    public void refresh() {
+        unknown.clear();
+        forgetIf(entry -> !entry.watched);
+        watch();
+    }
+}

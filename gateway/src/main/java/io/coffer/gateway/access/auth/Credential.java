@@ -1,0 +1,43 @@
+package io.coffer.gateway.access.auth;
+
+import io.coffer.common.metadata.account.Account;
+import io.coffer.gateway.core.sender.Identity;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A key that exists, with a secret that signs for it and with whom it stands for.
+ *
+ * @param barred why it may not be used, for the operator; empty if it may. Its account may be disabled all the same
+ * @param createdMillis when the key was made; a session counts as newer than every key
+ * @param expiresMillis from when on the secret no longer signs
+ * @param previous the same key with the secret that it had before, while both sign
+ */
+public record Credential(
+        Identity.Signed identity,
+        Secret secret,
+        String barred,
+        long createdMillis,
+        long expiresMillis,
+        @Nullable Credential previous) {
+    /** A key of an account's root that has no end. */
+    public Credential(String accessKey, Secret secret, Account account, boolean enabled) {
+        this(new Identity.Signed(account, accessKey), secret, enabled ? "" : "is disabled", 0, Long.MAX_VALUE, null);
+    }
+
+    public Account account() {
+        return identity.account();
+    }
+
+    public boolean enabled() {
+        return barred.isEmpty();
+    }
+
+    /** This and the previous one, as far as they sign now. */
+    List<Credential> signing(long nowMillis) {
+        if (nowMillis >= expiresMillis) {
+            return List.of();
+        }
+        return previous == null || nowMillis >= previous.expiresMillis ? List.of(this) : List.of(this, previous);
+    }
+}

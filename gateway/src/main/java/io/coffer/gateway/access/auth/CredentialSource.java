@@ -1,0 +1,30 @@
+package io.coffer.gateway.access.auth;
+
+import io.coffer.common.metadata.identity.Session;
+import io.coffer.gateway.core.error.RequestException;
+import java.util.Optional;
+
+/** Knows access keys. Thread-safe; may block. */
+@FunctionalInterface
+public interface CredentialSource {
+    /**
+     * The credential of that access key, disabled ones included; empty when there is none.
+     *
+     * @throws RequestException if it can't be told now
+     */
+    Optional<Credential> find(String accessKey) throws RequestException;
+
+    /**
+     * The credential of a session; empty when the token is none of this cluster's, or when the session has been ended.
+     *
+     * @throws RequestException ExpiredToken, or if it can't be told now
+     */
+    default Optional<Credential> findSession(String token, SessionTokens.Use use) throws RequestException {
+        return Optional.empty();
+    }
+
+    /** What a token says of itself, whether or not its session still holds; empty when it is none of this cluster's. */
+    default Optional<Session> readSession(String token, SessionTokens.Use use) {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,59 @@
+package io.coffer.gateway.access.auth;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.AccessQuestion;
+import io.coffer.gateway.access.request.Permit;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.KeySamples;
+import io.coffer.gateway.core.policy.Resource;
+import io.coffer.gateway.core.sender.Identity;
+import java.util.Set;
+
+/** Decides whether a sender may read every object that is or will be under a prefix of a bucket of its own account. Thread-safe. */
+public final class FolderAccess {
+    private static final Set<String> READ = Set.of("s3:GetObject");
+
+    private final AccessCheck access;
+    private final ResourceFacts resources;
+
+    public FolderAccess(AccessCheck access, ResourceFacts resources) {
+        this.access = access;
+        this.resources = resources;
+    }
+
+    /** Only policies count. An answer that depends on the tags of an object is a no, because tags differ from object to object. */
+    public boolean mayReadAll(Request request, Bucket bucket, String prefix) throws RequestException {
+        for (String key : samples(request, bucket, prefix)) {
+            if (!mayReadWhateverIsAt(request, bucket, key)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The same for one key, and every object that will have it. */
+    public boolean mayReadWhateverIsAt(Request request, Bucket stored, String key) throws RequestException {
+        Bucket bucket = stored.withSettings(
+                stored.settings().with(new BucketSetting.OwnershipControls(ObjectOwnership.BUCKET_OWNER_ENFORCED)));
+        return Permit.ANY.equals(access.ask(question(request, bucket, key)));
+    }
+
+    /** The keys that stand for all keys under the prefix. */
+    public Set<String> samples(Request request, Bucket bucket, String prefix) throws RequestException {
+        RequestFacts facts = new RequestFacts(question(request, bucket, prefix), resources, null, null);
+        String tenant = request.identity() instanceof Identity.Signed signed
+                ? signed.account().tenant()
+                : "";
+        Resource.InS3 everything = Resource.InS3.of(bucket, prefix, tenant);
+        return KeySamples.under(everything, request.identity().rights(), resources.policy(bucket), facts);
+    }
+
+    private static AccessQuestion question(Request request, Bucket bucket, String key) {
+        return new AccessQuestion(request, READ, new Target.ObjectTarget(bucket.name(), key), bucket, null);
+    }
+}

@@ -1,0 +1,43 @@
+package io.coffer.gateway.access.auth;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
+import io.coffer.gateway.access.request.PublicBlocks;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.switches.Switches;
+import org.jspecify.annotations.Nullable;
+
+/** What a bucket, its owner's account and its switches forbid together: the strictest of them. Thread-safe. */
+public final class PublicAccess implements PublicBlocks {
+    private static final PublicAccessBlock NOTHING = new PublicAccessBlock(false, false, false, false);
+
+    private final ResourceFacts resources;
+
+    public PublicAccess(ResourceFacts resources) {
+        this.resources = resources;
+    }
+
+    @Override
+    public PublicAccessBlock of(Bucket bucket) throws RequestException {
+        return PublicBlocks.isDenied(resources.switches(bucket))
+                ? EVERYTHING
+                : stricter(bucket.settings().publicAccessBlock(), resources.accountBlock(bucket.owner()));
+    }
+
+    @Override
+    public PublicAccessBlock ofNewBucket(AccountId owner, Switches switches) throws RequestException {
+        return stricter(PublicBlocks.atFirst(switches), resources.accountBlock(owner));
+    }
+
+    private static PublicAccessBlock stricter(@Nullable PublicAccessBlock one, @Nullable PublicAccessBlock other) {
+        if (one == null || other == null) {
+            return one != null ? one : other != null ? other : NOTHING;
+        }
+        return new PublicAccessBlock(
+                one.blockPublicAcls() || other.blockPublicAcls(),
+                one.ignorePublicAcls() || other.ignorePublicAcls(),
+                one.blockPublicPolicy() || other.blockPublicPolicy(),
+                one.restrictPublicBuckets() || other.restrictPublicBuckets());
+    }
+}

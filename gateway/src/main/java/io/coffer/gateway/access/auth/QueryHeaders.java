@@ -1,0 +1,131 @@
+package io.coffer.gateway.access.auth;
+
+import io.coffer.gateway.access.request.QueryParameters;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Header;
+import io.coffer.gateway.core.http.Headers;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Headers that are given as parameters of a signed query. Many SDKs put them there when they presign a request, so that whoever uses the link
+ * needn't know them. S3 obeys them like headers, with three exceptions, which have to be real headers: checksums, because SDKs add those of an
+ * empty body; the source of a copy; and encryption.
+ *
+ * @see <a href="https://github.com/aws/aws-sdk-go/issues/1467">How SDKs and S3 treat metadata in the query</a>
+ */
+final class QueryHeaders {
+    private static final String AMAZON = "x-amz-";
+
+    private static final List<String> ONLY_AS_HEADERS =
+            List.of("x-amz-checksum-", "x-amz-copy-source", "x-amz-server-side-encryption");
+
+    /** What signs the request, or describes how its body travels. */
+    private static final Set<String> NOT_OBEYED = Set.of(
+            "x-amz-algorithm",
+            "x-amz-content-sha256",
+            "x-amz-credential",
+            "x-amz-date",
+            "x-amz-decoded-content-length",
+            "x-amz-expires",
+            "x-amz-sdk-checksum-algorithm",
+            "x-amz-security-token",
+            "x-amz-signature",
+            "x-amz-signedheaders",
+            "x-amz-trailer");
+
+    /** Headers of HTTP itself that describe an object, or are conditions. */
+    private static final Set<String> STANDARD = Set.of(
+            "cache-control",
+            "content-disposition",
+            "content-encoding",
+            "content-language",
+            "content-type",
+            "if-match",
+            "if-modified-since",
+            "if-none-match",
+            "if-unmodified-since");
+
+    /** What version 2 signs as a header too, although it is not obeyed as one in other links. */
+    private static final Set<String> SIGNED_BY_V2 = Set.of("content-md5", "x-amz-security-token");
+
+    private static final String TOKEN_SPECIALS = "!#$%&'*+-.^_`|~";
+
+    private QueryHeaders() {}
+
+    /**
+     * The headers that a request has together with its query, which must be signed as it is.
+     *
+     * @return the very same headers when the query adds none
+     */
+    static Headers of(Request request) throws RequestException {
+        return merge(request, false);
+    }
+
+    /**
+     * A link of version 2 whose query adds headers, with them in their places: its string to sign has them there, and {@code Content-MD5} and the
+     * session token too.
+     * Null for other links.
+     */
+    static @Nullable Request ofV2Link(Request request) throws RequestException {
+        Headers headers = merge(request, true);
+        return headers == request.headers() ? null : request.withHeaders(headers);
+    }
+
+    private static Headers merge(Request request, boolean v2) throws RequestException {
+        List<Header> given = new ArrayList<>(0);
+        for (QueryParameters.Parameter parameter : request.query().list()) {
+            String name = parameter.name().toLowerCase(Locale.ROOT);
+            if (isHeader(name) || v2 && SIGNED_BY_V2.contains(name)) {
+                given.add(new Header(name, value(name, parameter.value())));
+            }
+        }
+        if (given.isEmpty()) {
+            return request.headers();
+        }
+        Headers.Builder merged = new Headers.Builder();
+        Set<String> names = new HashSet<>();
+        for (Header line : given) {
+            merged.add(line.name(), line.value());
+            names.add(line.name());
+        }
+        // What was signed into the link holds, whatever its user sends beside it.
+        for (Header line : request.headers()) {
+            if (!names.contains(line.name().toLowerCase(Locale.ROOT))) {
+                merged.add(line.name(), line.value());
+            }
+        }
+        return merged.build();
+    }
+
+    private static boolean isHeader(String name) {
+        if (!name.startsWith(AMAZON)) {
+            return STANDARD.contains(name);
+        }
+        return !NOT_OBEYED.contains(name) && ONLY_AS_HEADERS.stream().noneMatch(name::startsWith);
+    }
+
+    /** As it would have come in a header: without blanks at its ends, one character for each byte, and nothing that ends a line. */
+    private static String value(String name, String text) throws RequestException {
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            if ((c < '0' || c > '9') && (c < 'a' || c > 'z') && TOKEN_SPECIALS.indexOf(c) < 0) {
+                throw AuthErrors.invalidArgument("A query parameter has a name that no header can have.", name, text);
+            }
+        }
+        String value = text.strip();
+        for (int i = 0; i < value.length(); i++) {
+            char c = value.charAt(i);
+            if (c < ' ' && c != '\t' || c == '\u007f') {
+                throw AuthErrors.invalidArgument("A query parameter has a value that no header can have.", name, text);
+            }
+        }
+        return new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    }
+}

@@ -1,0 +1,67 @@
+package io.coffer.gateway.access.auth;
+
+import io.coffer.gateway.access.request.AccessQuestion;
+import io.coffer.gateway.access.request.WriteRequest;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The actions that a request needs, of which its operation's are only the usual ones: acting on a version is another action than on
+ * what is current, and headers ask for more.
+ *
+ * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/using-with-s3-policy-actions.html">Required permissions</a>
+ */
+final class RequiredActions {
+    private static final Map<String, String> ON_VERSION = Map.of(
+            "s3:GetObject", "s3:GetObjectVersion",
+            "s3:GetObjectAcl", "s3:GetObjectVersionAcl",
+            "s3:GetObjectAttributes", "s3:GetObjectVersionAttributes",
+            "s3:GetObjectTagging", "s3:GetObjectVersionTagging",
+            "s3:PutObjectAcl", "s3:PutObjectVersionAcl",
+            "s3:PutObjectTagging", "s3:PutObjectVersionTagging",
+            "s3:DeleteObject", "s3:DeleteObjectVersion",
+            "s3:DeleteObjectTagging", "s3:DeleteObjectVersionTagging");
+
+    private static final Set<String> OVERRIDABLE =
+            Set.of("s3:DeleteObject", "s3:DeleteObjectVersion", "s3:PutObjectRetention");
+
+    private RequiredActions() {}
+
+    static Set<String> of(AccessQuestion question) {
+        Set<String> needed = new LinkedHashSet<>();
+        for (String action : question.actions()) {
+            needed.add(question.versionId() == null ? action : ON_VERSION.getOrDefault(action, action));
+        }
+        WriteRequest write = question.request().write();
+        // A part carries none of this, and a copy's source is only read.
+        boolean writes = needed.contains("s3:PutObject");
+        if (writes) {
+            addWhatIsAskedFor(write, needed);
+        }
+        if ((writes || needed.contains("s3:DeleteObject")) && write.asksWhatIsThere()) {
+            needed.add("s3:GetObject");
+        }
+        boolean bypassing =
+                "true".equalsIgnoreCase(question.request().headers().first("x-amz-bypass-governance-retention"));
+        if (bypassing && needed.stream().anyMatch(OVERRIDABLE::contains)) {
+            needed.add("s3:BypassGovernanceRetention");
+        }
+        return needed;
+    }
+
+    private static void addWhatIsAskedFor(WriteRequest write, Set<String> needed) {
+        if (write.asksToGrant()) {
+            needed.add("s3:PutObjectAcl");
+        }
+        if (write.asksForTags()) {
+            needed.add("s3:PutObjectTagging");
+        }
+        if (write.asksForRetention()) {
+            needed.add("s3:PutObjectRetention");
+        }
+        if (write.asksForLegalHold()) {
+            needed.add("s3:PutObjectLegalHold");
+        }
+    }
+}

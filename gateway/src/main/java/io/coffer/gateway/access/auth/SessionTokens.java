@@ -1,0 +1,53 @@
+package io.coffer.gateway.access.auth;
+
+import io.coffer.common.metadata.identity.Session;
+import io.coffer.common.seal.Sealer;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.Base64;
+import java.util.Optional;
+
+/** Seals sessions into tokens and opens them. See {@code docs/formats/identity.md}. Thread-safe. */
+public final class SessionTokens {
+    /** The longest token, in characters. It has to fit into a request's head beside everything else. */
+    public static final int MAX_LENGTH = 8192;
+
+    private final Sealer sealer;
+
+    /** What a token is for. A token of one use never opens as one of the other, because the first kind stands in links for all to read. */
+    public enum Use {
+        /** It goes with a signature by the session's secret. */
+        SIGNED("session token"),
+        /** Whoever shows it is believed. */
+        BEARER("bearer token");
+
+        private final String sealedFor;
+
+        Use(String sealedFor) {
+            this.sealedFor = sealedFor;
+        }
+    }
+
+    public SessionTokens(SecretSealer sealer) {
+        this.sealer = sealer.sealer();
+    }
+
+    public String seal(Session session, Use use) {
+        ByteBuffer text = Base64.getUrlEncoder().withoutPadding().encode(sealer.seal(use.sealedFor, session.toBytes()));
+        return StandardCharsets.US_ASCII.decode(text).toString();
+    }
+
+    /** Empty for what this cluster has not sealed for that use. */
+    public Optional<Session> open(String token, Use use) {
+        if (token.length() > MAX_LENGTH) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Session.fromBytes(sealer.open(
+                    use.sealedFor, ByteBuffer.wrap(Base64.getUrlDecoder().decode(token)))));
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+}

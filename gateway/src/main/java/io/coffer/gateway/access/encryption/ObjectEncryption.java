@@ -1,0 +1,297 @@
+package io.coffer.gateway.access.encryption;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.encryption.BucketEncryption;
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.encryption.MasterKey;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.upload.Upload;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ChecksumFields;
+import io.coffer.gateway.core.header.CustomerKey;
+import io.coffer.gateway.core.header.EncryptionContext;
+import io.coffer.gateway.core.header.EncryptionHeaders;
+import io.coffer.gateway.core.header.EncryptionHeaders.Wish;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.store.kms.BuiltInKey;
+import io.coffer.gateway.store.kms.KeyStore;
+import io.coffer.gateway.store.object.CopyEncryption;
+import io.coffer.gateway.store.object.WriteEncryption;
+import io.coffer.gateway.store.payload.BodyDigests;
+import io.coffer.gateway.store.payload.BodySealer;
+import io.coffer.gateway.store.payload.DataKeys;
+import io.coffer.gateway.store.payload.DataSeal;
+import io.coffer.gateway.store.payload.WrappingKey;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides how what a request writes is encrypted, and with which keys what it reads is opened: what the request says comes first, then what
+ * the bucket says, then what the cluster does. Thread-safe.
+ */
+public final class ObjectEncryption {
+    private static final ByteBuffer NO_CHECK = ByteBuffer.allocate(0);
+
+    private final KeyStore keys;
+    private final CustomerKeyRule rule;
+    private final SecureRandom random;
+
+    public ObjectEncryption(KeyStore keys, CustomerKeyRule rule, SecureRandom random) {
+        this.keys = keys;
+        this.rule = rule;
+        this.random = random;
+    }
+
+    /** What is in force for a bucket's new objects; empty where nothing is. */
+    public Optional<BucketEncryption> of(Bucket bucket) {
+        BucketEncryption set = bucket.settings().encryption();
+        if (set != null && set.method() != null || !keys.encryptsByDefault()) {
+            return Optional.ofNullable(set);
+        }
+        return Optional.of(new BucketEncryption(
+                Encryption.Method.STORE_KEY,
+                "",
+                set != null && set.bucketKey(),
+                set == null ? BucketEncryption.Blocked.NOTHING_SAID : set.blocked()));
+    }
+
+    /** Of an object, or of an upload. */
+    public WriteEncryption ofWrite(Request request, Bucket bucket) throws RequestException {
+        return ofWrite(request, bucket, null);
+    }
+
+    /** Of an object that the store itself writes for the bucket's owner, such as an access log. */
+    public WriteEncryption ofOwnWrite(Bucket bucket) throws RequestException {
+        BucketEncryption set = of(bucket).orElse(null);
+        if (set == null || set.method() == null) {
+            return new WriteEncryption(null, null, null, keys, random);
+        }
+        if (set.method() != Encryption.Method.MANAGED_KEY) {
+            return storeKey();
+        }
+        MasterKey key = managed(set.key().isEmpty() ? null : set.key());
+        if (!key.serves(bucket.owner())) {
+            throw new RequestException(
+                    RequestError.ACCESS_DENIED, "The key " + key.arn() + " does not serve the bucket's owner.");
+        }
+        return with(key, "", set.bucketKey());
+    }
+
+    /** Of a copy: one with the source's own key has the source's encryption, and may share its bytes. */
+    public CopyEncryption ofCopy(Request request, Bucket bucket, ObjectVersion source) throws RequestException {
+        WriteEncryption chosen = ofWrite(request, bucket, source.attributes().encryption());
+        return new CopyEncryption(chosen, ofRead(request, source, CustomerKey.Place.SOURCE));
+    }
+
+    /** Of a part that is copied. */
+    public CopyEncryption ofPartCopy(Request request, Upload upload, ObjectVersion source) throws RequestException {
+        return new CopyEncryption(ofPart(request, upload), ofRead(request, source, CustomerKey.Place.SOURCE));
+    }
+
+    private WriteEncryption ofWrite(Request request, Bucket bucket, @Nullable Encryption source) throws RequestException {
+        return switch (request.write().encryption(mayTravel(request))) {
+            case Wish.Nothing() -> byDefault(request, bucket);
+            case Wish.StoreKey() -> storeKey();
+            case Wish.ManagedKey(String name, String context, Boolean bucketKey) ->
+                managedKey(request, name, context, bucketKey == null ? isBucketKeyDefault(bucket) : bucketKey);
+            case Wish.CustomersKey(CustomerKey key) -> {
+                refuseBlocked(bucket);
+                yield customersKey(source != null && isKeyOf(source, key) ? source : ofKey(key), key);
+            }
+        };
+    }
+
+    private Encryption ofKey(CustomerKey key) {
+        return new Encryption(Encryption.Method.CUSTOMER_KEY, "", "", false, KeyCheck.of(key.bytes(), random));
+    }
+
+    private WriteEncryption byDefault(Request request, Bucket bucket) throws RequestException {
+        BucketEncryption set = bucket.settings().encryption();
+        if (set == null || set.method() == null) {
+            return keys.encryptsByDefault() ? storeKey() : new WriteEncryption(null, null, null, keys, random);
+        }
+        return switch (set.method()) {
+            case STORE_KEY -> storeKey();
+            case MANAGED_KEY -> managedKey(request, set.key().isEmpty() ? null : set.key(), "", set.bucketKey());
+            case CUSTOMER_KEY -> throw new IllegalStateException("no bucket has a customer's key");
+        };
+    }
+
+    private static boolean isBucketKeyDefault(Bucket bucket) {
+        BucketEncryption set = bucket.settings().encryption();
+        return set != null && set.method() == Encryption.Method.MANAGED_KEY && set.bucketKey();
+    }
+
+    private WriteEncryption storeKey() throws RequestException {
+        requireOffered();
+        return new WriteEncryption(Encryption.STORE_KEY, keys.wrapping(keys.builtIn(BuiltInKey.STORE), ""), null, keys, random);
+    }
+
+    private WriteEncryption managedKey(Request request, @Nullable String name, String context, boolean bucketKey)
+            throws RequestException {
+        MasterKey key = managed(name);
+        KmsAction.ENCRYPT.require(request, key);
+        return with(key, context, bucketKey);
+    }
+
+    private MasterKey managed(@Nullable String name) throws RequestException {
+        requireOffered();
+        return name == null ? keys.builtIn(BuiltInKey.MANAGED) : keys.named(name);
+    }
+
+    private WriteEncryption with(MasterKey key, String context, boolean bucketKey) throws RequestException {
+        Encryption encryption = new Encryption(Encryption.Method.MANAGED_KEY, key.arn(), context, bucketKey, NO_CHECK);
+        return new WriteEncryption(encryption, keys.wrapping(key, context), null, keys, random);
+    }
+
+    private WriteEncryption customersKey(Encryption encryption, CustomerKey key) {
+        return new WriteEncryption(encryption, new WrappingKey(DataSeal.Wrapper.CUSTOMER, key.bytes(), ""), key, keys, random);
+    }
+
+    /** NotImplemented where the store has no keys of its own, because it has no root key. */
+    public void requireOffered() throws RequestException {
+        if (!keys.isOffered()) {
+            throw new RequestException(
+                            RequestError.NOT_IMPLEMENTED,
+                            "This server has no root key, without which it encrypts with no keys but the customer's.")
+                    .with("Header", EncryptionHeaders.METHOD);
+        }
+    }
+
+    private void refuseBlocked(Bucket bucket) throws RequestException {
+        BucketEncryption set = bucket.settings().encryption();
+        boolean blocked = set != null && set.blocked() == BucketEncryption.Blocked.CUSTOMER_KEYS_BLOCKED;
+        if (blocked || rule == CustomerKeyRule.NEVER) {
+            throw new RequestException(
+                    RequestError.ACCESS_DENIED,
+                    "Access Denied because server-side encryption with customer-provided keys (SSE-C) is blocked"
+                            + (blocked ? " for this bucket." : " by this server."));
+        }
+    }
+
+    private boolean mayTravel(Request request) {
+        return request.secure() || rule != CustomerKeyRule.HTTPS;
+    }
+
+    private static boolean isKeyOf(Encryption encryption, CustomerKey key) {
+        return encryption.method() == Encryption.Method.CUSTOMER_KEY
+                && KeyCheck.holds(encryption.keyCheck(), key.bytes());
+    }
+
+    /** Of a part of an upload, which is encrypted as the upload says. */
+    public WriteEncryption ofPart(Request request, Upload upload) throws RequestException {
+        EncryptionHeaders.refuseMethod(request.headers());
+        CustomerKey customers = CustomerKey.parse(request.headers(), CustomerKey.Place.TARGET, mayTravel(request));
+        Encryption encryption = upload.attributes().encryption();
+        boolean wantsKey = encryption != null && encryption.method() == Encryption.Method.CUSTOMER_KEY;
+        if (customers == null && wantsKey) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST,
+                    "The multipart upload initiate requested encryption. Subsequent part requests must include the"
+                            + " appropriate encryption parameters.");
+        }
+        if (customers != null && !wantsKey) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST,
+                    "The multipart upload initiate did not request encryption. Subsequent part requests must not include"
+                            + " encryption parameters.");
+        }
+        if (customers != null && encryption != null) {
+            if (!isKeyOf(encryption, customers)) {
+                throw new RequestException(
+                        RequestError.INVALID_REQUEST,
+                        "The provided encryption parameters did not match the ones used originally.");
+            }
+            return customersKey(encryption, customers);
+        }
+        if (encryption == null) {
+            return new WriteEncryption(null, null, null, keys, random);
+        }
+        requireOffered();
+        MasterKey key;
+        if (encryption.method() == Encryption.Method.MANAGED_KEY) {
+            key = keys.usable(encryption.key());
+            KmsAction.ENCRYPT.require(request, key);
+        } else {
+            key = keys.builtIn(BuiltInKey.STORE);
+        }
+        return new WriteEncryption(encryption, keys.wrapping(key, encryption.context()), null, keys, random);
+    }
+
+    /** A completion needn't have the customer's key of its upload; one that has must have the right one. */
+    public void checkCompletion(Request request, Upload upload) throws RequestException {
+        CustomerKey customers = CustomerKey.parse(request.headers(), CustomerKey.Place.TARGET, mayTravel(request));
+        Encryption encryption = upload.attributes().encryption();
+        if (customers != null && (encryption == null || !isKeyOf(encryption, customers))) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST,
+                    "The provided encryption parameters did not match the ones used originally.");
+        }
+    }
+
+    /**
+     * The keys of a version that is read, or copied; null when it isn't encrypted. A customer's key is checked.
+     *
+     * @param place where the request has the customer's key
+     */
+    public @Nullable DataKeys ofRead(Request request, ObjectVersion version, CustomerKey.Place place)
+            throws RequestException {
+        CustomerKey customers = CustomerKey.parse(request.headers(), place, mayTravel(request));
+        Encryption encryption = version.attributes().encryption();
+        boolean wantsKey = encryption != null && encryption.method() == Encryption.Method.CUSTOMER_KEY;
+        if (customers != null && !wantsKey) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST, "The encryption parameters are not applicable to this object.");
+        }
+        if (encryption == null) {
+            return null;
+        }
+        if (!wantsKey) {
+            // A checksum tells of the bytes; the rest of what HEAD answers doesn't.
+            boolean reads = !request.method().equals("HEAD") || ChecksumFields.askedFor(request.headers());
+            if (reads && encryption.method() == Encryption.Method.MANAGED_KEY) {
+                KmsAction.DECRYPT.require(request, keys.kept(encryption.key()));
+            }
+            return new DataKeys(name -> keys.wrapping(name, encryption.context()));
+        }
+        if (customers == null) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST,
+                    "The object was stored using a form of Server Side Encryption. The correct parameters must be provided"
+                            + " to retrieve the object.");
+        }
+        if (!isKeyOf(encryption, customers)) {
+            throw new RequestException(RequestError.ACCESS_DENIED)
+                    .because("the object was encrypted with another key than the customer's in the request");
+        }
+        return new DataKeys(name -> {
+            if (!name.isCustomer()) {
+                throw new GeneralSecurityException("another key than the customer's has wrapped the data key");
+            }
+            return new WrappingKey(name, customers.bytes(), "");
+        });
+    }
+
+    /** AccessDenied unless the sender may read what is encrypted with this key. */
+    public static void requireDecrypt(Request request, MasterKey key) throws RequestException {
+        KmsAction.DECRYPT.require(request, key);
+    }
+
+    /** What the reader of a version is told; its key, if it has one of the customer's, has been checked. */
+    public static void write(Request request, ObjectVersion version, Headers.Builder response) throws RequestException {
+        Encryption encryption = version.attributes().encryption();
+        EncryptionHeaders.write(encryption, response);
+        if (encryption != null && encryption.method() == Encryption.Method.CUSTOMER_KEY) {
+            CustomerKey key = CustomerKey.parse(request.headers(), CustomerKey.Place.TARGET, true);
+            if (key != null) {
+                key.write(response);
+            }
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.coffer.gateway.access.federation;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.identity.OpenIdProvider;
+import io.coffer.common.metadata.identity.User;
+import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.identity.Entities;
+import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.core.audit.AuditLog;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.outbound.Outbound;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The ways to log in with what others vouch for. Each checks the proof first, and only then touches a user. Thread-safe. */
+public final class Federation {
+    private static final Logger LOG = LoggerFactory.getLogger(Federation.class);
+
+    private final FederationSettings settings;
+    private final Entities entities;
+    private final FederatedUsers users;
+    private final DirectoryLogins directory;
+    private final DirectoryWatch watch;
+    private final List<ConfiguredProvider> providers;
+    private final IdTokens accountTokens;
+    private final ClientCertificates certificates;
+
+    /** A person who has logged in, and the user that the person is here. */
+    public record Login(Person person, Account account, User user) {}
+
+    /** A token, and the account's provider that has signed it. */
+    public record Vouched(IdToken token, OpenIdProvider provider) {}
+
+    /** Tells which users this gateway compares with the directory now. */
+    @FunctionalInterface
+    public interface Share {
+        LongPredicate get() throws RequestException;
+    }
+
+    public Federation(Sources sources, Outbound outbound, Identities identities, AuditLog audit, InstantSource clock) {
+        this.settings = sources.settings();
+        this.entities = identities.entities();
+        this.users = new FederatedUsers(identities);
+        DirectorySettings ldap = settings.ldap();
+        DirectoryServers servers = new DirectoryServers(ldap, outbound.configured(), sources.trust(ldap.caFile()));
+        Directory.Opener opener = () -> new Directory(ldap, servers, sources.bindPassword(), clock);
+        this.directory = new DirectoryLogins(opener, clock);
+        this.watch = new DirectoryWatch(opener, users, entities, audit, clock);
+        this.providers = settings.openid().stream()
+                .map(one -> new ConfiguredProvider(
+                        one, new IdTokens(outbound.configured(), sources.trust(one.caFile()), clock)))
+                .toList();
+        this.accountTokens = new IdTokens(outbound.tenants(), sources.trust(settings.accountProvidersCaFile()), clock);
+        this.certificates = new ClientCertificates(sources.clientAuthorities(), clock);
+    }
+
+    /** Logs a person of the directory in. */
+    public Login withPassword(String name, String password) throws RequestException {
+        if (settings.ldap().urls().isEmpty()) {
+            throw new RequestException(RequestError.ACCESS_DENIED, "No directory is configured.");
+        }
+        return admit(settings.ldap().account(), directory.verify(name, password));
+    }
+
+    /** Logs a person of a provider in the configuration in. */
+    public Login withToken(String token) throws RequestException {
+        IdTokens.Claimed claimed = IdTokens.claimed(token);
+        ConfiguredProvider provider = providers.stream()
+                .filter(one -> one.isMeantBy(claimed))
+                .findFirst()
+                .orElseThrow(() -> new RequestException(
+                                RequestError.INVALID_IDENTITY_TOKEN,
+                                "No provider is configured for the issuer and the audience of the token.")
+                        .because("no provider is configured for " + claimed));
+        return admit(provider.settings().account(), provider.verify(token));
+    }
+
+    /** Logs the holder of a client certificate in. */
+    public Login withCertificate(List<X509Certificate> chain) throws RequestException {
+        if (settings.certificates().caFile().isEmpty()) {
+            throw new RequestException(RequestError.ACCESS_DENIED, "Logins with certificates are not configured.");
+        }
+        Person holder = certificates.holder(chain);
+        Account account = users.account(settings.certificates().account());
+        if (users.policyIds(account.id(), holder).orElse(List.of()).isEmpty()) {
+            throw new RequestException(RequestError.ACCESS_DENIED, "No policy has the common name of the certificate.")
+                    .because("the account " + account.name() + " has no policy " + holder.name());
+        }
+        return new Login(holder, account, users.admit(account, holder));
+    }
+
+    private Login admit(String accountName, Person person) throws RequestException {
+        Account account = users.account(accountName);
+        return new Login(person, account, users.admit(account, person));
+    }
+
+    /** Verifies a token against the providers that one account has created. Those of other accounts and of the configuration do not count. */
+    public Vouched verify(AccountId account, String token) throws RequestException {
+        IdTokens.Claimed claimed = IdTokens.claimed(token);
+        String name = claimed.issuer().replaceFirst("^https?://", "");
+        for (String spelling : List.of(name, name + "/")) {
+            Optional<OpenIdProvider> found = entities.find(OpenIdProvider.class, account, spelling);
+            if (found.isPresent()) {
+                OpenIdProvider provider = found.get();
+                return new Vouched(accountTokens.verify(token, provider.url(), provider.clientIds()), provider);
+            }
+        }
+        throw new RequestException(
+                        RequestError.INVALID_IDENTITY_TOKEN,
+                        "No OpenIDConnect provider found in your account for the issuer of the token.")
+                .because("the account " + account + " has no provider for " + claimed);
+    }
+
+    /**
+     * Binds users whose entries are gone to the directory's entries of the same names, and returns those that it has changed.
+     *
+     * @param name of one user; empty for all that are enabled
+     */
+    public List<User> rebind(Caller caller, String name) throws RequestException {
+        if (settings.ldap().urls().isEmpty()) {
+            throw new RequestException(
+                    RequestError.INVALID_INPUT,
+                    "This process has no directory in its configuration. In a cluster, ask a gateway.");
+        }
+        AccountId account = users.account(settings.ldap().account()).id();
+        try {
+            if (name.isEmpty()) {
+                return watch.rebindAll(caller, account);
+            }
+            User user = entities.require(User.class, account, name);
+            if (Origins.directoryEntry(user.origin()).isEmpty()) {
+                throw new RequestException(
+                        RequestError.INVALID_INPUT, "The user " + name + " is not from the directory.");
+            }
+            return watch.rebind(caller, user).stream().toList();
+        } catch (IOException e) {
+            throw new RequestException(
+                    RequestError.IDP_COMMUNICATION_ERROR, "The directory can't be asked: " + e.getMessage());
+        }
+    }
+
+    /** Compares the users with the directory from now on, if there is one. */
+    public AutoCloseable start(Share share) {
+        if (settings.ldap().urls().isEmpty()) {
+            return () -> {};
+        }
+        Thread thread = Thread.ofVirtual().name("directory-watch").start(() -> {
+            try {
+                while (true) {
+                    Thread.sleep(settings.ldap().look());
+                    look(share);
+                }
+            } catch (InterruptedException e) {
+                // It was closed.
+            }
+        });
+        return thread::interrupt;
+    }
+
+    void look(Share share) {
+        try {
+            if (entities.areOffered()) {
+                watch.look(users.account(settings.ldap().account()).id(), share.get());
+            }
+        } catch (IOException e) {
+            LOG.warn("users can't be compared with the directory now: {}", e.getMessage());
+        } catch (RequestException e) {
+            LOG.warn(
+                    "users can't be compared with the directory now: {}",
+                    e.why().isEmpty() ? e.getMessage() : e.why());
+        } catch (RuntimeException e) {
+            LOG.error("comparing users with the directory failed", e);
+        }
+    }
+}

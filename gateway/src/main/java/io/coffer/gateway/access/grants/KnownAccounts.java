@@ -1,0 +1,167 @@
+package io.coffer.gateway.access.grants;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.SystemGroupQuery;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.account.AccountReply;
+import io.coffer.common.metadata.account.AccountsReply;
+import io.coffer.common.metadata.identity.Entity;
+import io.coffer.common.metadata.identity.EntityInfo;
+import io.coffer.common.metadata.identity.EntityKind;
+import io.coffer.common.metadata.identity.IdentityQuery;
+import io.coffer.gateway.core.acl.Accounts;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.PrincipalName;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Refusals;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the accounts, users and roles that grants and policies name. Who has an e-mail address, and whether there is an account, is asked anew for each list
+ * and policy that is stored: an answer of yesterday would give one account's rights to another. Thread-safe.
+ */
+public final class KnownAccounts {
+    private final MetadataService metadata;
+
+    public KnownAccounts(MetadataService metadata) {
+        this.metadata = metadata;
+    }
+
+    /** Whether the cluster has reached the version that has users and roles. */
+    public boolean haveUsers() throws RequestException {
+        return metadata.hasReached(KnownVersions.IDENTITIES);
+    }
+
+    /** The accounts for one list or policy. */
+    public Now now() {
+        return new Now();
+    }
+
+    /** Asks the system group at most once for each thing that is looked for. Used by one thread. */
+    public final class Now implements Accounts {
+        private final Map<SystemGroupQuery<AccountReply>, Optional<Account>> found = new HashMap<>();
+        private final Map<String, List<Account>> ofTenants = new HashMap<>();
+        private @Nullable List<Account> all;
+
+        private Now() {}
+
+        @Override
+        public List<Account> withCanonicalId(String id) throws RequestException {
+            return all == null && metadata.hasReached(KnownVersions.DISK_FAULTS)
+                    ? one(new IdentityQuery.FindAccount("", id)).stream().toList()
+                    : all().stream()
+                            .filter(account -> account.canonicalId().equals(id))
+                            .toList();
+        }
+
+        /** Addresses have no index, so this reads the accounts of the tenant, or all accounts for those without a tenant. */
+        @Override
+        public List<Account> withEmail(String address, String tenant) throws RequestException {
+            return (tenant.isEmpty() ? all() : ofTenant(tenant))
+                    .stream()
+                            .filter(account -> account.tenant().equals(tenant)
+                                    && account.email().equalsIgnoreCase(address))
+                            .toList();
+        }
+
+        private Optional<Account> one(SystemGroupQuery<AccountReply> query) throws RequestException {
+            Optional<Account> account = found.get(query);
+            if (account == null) {
+                try {
+                    account = Optional.of(metadata.ask(query).account());
+                } catch (RefusedException e) {
+                    if (e.refusal() != Refusal.NO_SUCH_ACCOUNT) {
+                        throw Refusals.toS3(e);
+                    }
+                    account = Optional.empty();
+                }
+                found.put(query, account);
+            }
+            return account;
+        }
+
+        private List<Account> ofTenant(String tenant) throws RequestException {
+            List<Account> accounts = ofTenants.get(tenant);
+            if (accounts == null) {
+                accounts = new ArrayList<>();
+                List<Account> page;
+                do {
+                    String after = accounts.isEmpty() ? "" : accounts.getLast().name();
+                    page = list(new IdentityQuery.PageAccounts(tenant, after, IdentityQuery.MAX_PAGE));
+                    accounts.addAll(page);
+                } while (page.size() == IdentityQuery.MAX_PAGE);
+                ofTenants.put(tenant, accounts);
+            }
+            return accounts;
+        }
+
+        private List<Account> all() throws RequestException {
+            if (all == null) {
+                all = list(new AccountQuery.ListAccounts());
+            }
+            return all;
+        }
+
+        private List<Account> list(SystemGroupQuery<AccountsReply> query) throws RequestException {
+            try {
+                return metadata.ask(query).accounts();
+            } catch (RefusedException e) {
+                throw Refusals.toS3(e);
+            }
+        }
+
+        /** Whether there is somebody whom a policy names. */
+        public boolean knows(PrincipalName name) throws RequestException {
+            return switch (name) {
+                case PrincipalName.Everyone(), PrincipalName.Service _ -> true;
+                case PrincipalName.Federated _ -> false;
+                case PrincipalName.Role(AccountId id, String role) -> has(id, EntityKind.ROLE, role);
+                case PrincipalName.Session(AccountId id, String role, String _) ->
+                    find(id, EntityKind.ROLE, role)
+                            .filter(found -> found.name().equals(role))
+                            .isPresent();
+                case PrincipalName.OfAccount(AccountId id) ->
+                    one(new AccountQuery.GetAccount(id)).isPresent();
+                case PrincipalName.User(AccountId id, String user) ->
+                    one(new AccountQuery.GetAccount(id))
+                                    .filter(account -> account.name().equals(user))
+                                    .isPresent()
+                            || has(id, EntityKind.USER, user);
+                case PrincipalName.CanonicalUser(String id) ->
+                    !withCanonicalId(id).isEmpty();
+            };
+        }
+
+        /** Path and letter case have to be the entity's own, because a policy that spells it otherwise would name nobody. */
+        private boolean has(AccountId account, EntityKind kind, String pathAndName) throws RequestException {
+            return find(account, kind, pathAndName.substring(pathAndName.lastIndexOf('/') + 1))
+                    .filter(found -> (found.path() + found.name()).equals('/' + pathAndName))
+                    .isPresent();
+        }
+
+        private Optional<EntityInfo> find(AccountId account, EntityKind kind, String name) throws RequestException {
+            if (name.isEmpty() || !haveUsers()) {
+                return Optional.empty();
+            }
+            try {
+                return metadata.ask(new IdentityQuery.FindEntity(account, kind, name)).entities().stream()
+                        .map(Entity::info)
+                        .findFirst();
+            } catch (RefusedException e) {
+                if (e.refusal() == Refusal.NO_SUCH_ACCOUNT) {
+                    return Optional.empty();
+                }
+                throw Refusals.toS3(e);
+            }
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package io.coffer.gateway.access.identity;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.AccessKey;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountCommand;
+import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.access.auth.SecretSealer;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Makes accounts and access keys. Secrets are sealed here and leave once, to whoever made the key. Thread-safe. */
+public final class AccountKeys {
+    private static final int ACCOUNT_ID_DIGITS = 12;
+    private static final int CANONICAL_ID_BYTES = 32;
+
+    /** The description that tells the key given at the start from those made later. */
+    public static final String ROOT_KEY = "root credentials";
+
+    /** Ids are random; more collisions than this in a row are something else. */
+    private static final int MAX_ATTEMPTS = 5;
+
+    private final MetadataService metadata;
+    private final SecretSealer sealer;
+    private final RandomTexts texts;
+
+    public AccountKeys(MetadataService metadata, SecretSealer sealer, SecureRandom random) {
+        this.metadata = metadata;
+        this.sealer = sealer;
+        this.texts = new RandomTexts(random);
+    }
+
+    /** A new key; the only time its secret is seen. */
+    public record NewKey(String accessKey, String secretKey) {
+        @Override
+        public String toString() {
+            return "NewKey[" + accessKey + "]";
+        }
+    }
+
+    public List<Account> accounts() throws RefusedException, RequestException {
+        return metadata.ask(new AccountQuery.ListAccounts()).accounts();
+    }
+
+    /** @param account whose, or null for all */
+    public List<AccessKey> keys(@Nullable AccountId account) throws RefusedException, RequestException {
+        return metadata.ask(new AccountQuery.ListAccessKeys(account)).keys();
+    }
+
+    /** ACCOUNT_EXISTS when the name is taken. */
+    public Account createAccount(String name, String email) throws RefusedException, RequestException {
+        return createAccount(name, email, "");
+    }
+
+    /** @param tenant empty for none */
+    public Account createAccount(String name, String email, String tenant) throws RefusedException, RequestException {
+        for (int attempt = 1; ; attempt++) {
+            AccountId id = new AccountId(texts.text("0123456789", ACCOUNT_ID_DIGITS));
+            byte[] canonical = new byte[CANONICAL_ID_BYTES];
+            texts.random().nextBytes(canonical);
+            try {
+                return metadata.tell(new AccountCommand.CreateAccount(
+                                id, HexFormat.of().formatHex(canonical), name, email, false, tenant))
+                        .account();
+            } catch (RefusedException e) {
+                boolean idTaken =
+                        e.refusal() == Refusal.ACCOUNT_EXISTS && !e.detail().equals("name");
+                if (!idTaken || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    public NewKey createKey(AccountId account, String description) throws RefusedException, RequestException {
+        for (int attempt = 1; ; attempt++) {
+            NewKey key = new NewKey(texts.accessKey(), texts.secret());
+            try {
+                createKey(account, key, description);
+                return key;
+            } catch (RefusedException e) {
+                if (e.refusal() != Refusal.ACCESS_KEY_EXISTS || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private void createKey(AccountId account, NewKey key, String description)
+            throws RefusedException, RequestException {
+        metadata.tell(new AccountCommand.CreateAccessKey(
+                key.accessKey(), account, sealer.seal(key.accessKey(), Secret.of(key.secretKey())), description));
+    }
+
+    /**
+     * Makes this the root account's own key, as an operator gives it at the start, and takes back the one given before. Keys that
+     * were made for the account otherwise stay. Idempotent.
+     *
+     * @throws RefusedException ACCESS_KEY_EXISTS if it is another account's or a user's; then nothing is changed
+     */
+    public void ensureRootKey(AccountId root, String accessKey, String secretKey)
+            throws RefusedException, RequestException {
+        requireNobodyElses(root, accessKey);
+        boolean there = false;
+        for (AccessKey key : keys(root)) {
+            if (key.accessKey().equals(accessKey) && key.enabled() && !key.isLimited() && opensTo(key, secretKey)) {
+                there = true;
+            } else if (key.accessKey().equals(accessKey) || key.description().equals(ROOT_KEY)) {
+                metadata.tell(new AccountCommand.DeleteAccessKey(key.accessKey()));
+            }
+        }
+        if (!there) {
+            createKey(root, new NewKey(accessKey, secretKey), ROOT_KEY);
+        }
+    }
+
+    /** Users choose the ids of their keys, so one of them may have taken this one. */
+    private void requireNobodyElses(AccountId root, String accessKey) throws RefusedException, RequestException {
+        AccessKey key;
+        try {
+            key = metadata.ask(new AccountQuery.GetAccessKey(accessKey)).key();
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_ACCESS_KEY) {
+                return;
+            }
+            throw e;
+        }
+        if (!key.account().equals(root) || !key.user().isEmpty()) {
+            throw new RefusedException(
+                    Refusal.ACCESS_KEY_EXISTS, "a user or another account has a key with this id: choose another one");
+        }
+    }
+
+    private boolean opensTo(AccessKey key, String secretKey) {
+        try {
+            return sealer.open(key.accessKey(), key.sealedSecret()).equals(Secret.of(secretKey));
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    public void setAccountEnabled(AccountId account, boolean enabled) throws RefusedException, RequestException {
+        metadata.tell(new AccountCommand.SetAccountEnabled(account, enabled));
+    }
+
+    public void deleteAccount(AccountId account) throws RefusedException, RequestException {
+        metadata.tell(new AccountCommand.DeleteAccount(account));
+    }
+
+    public void setKeyEnabled(String accessKey, boolean enabled) throws RefusedException, RequestException {
+        metadata.tell(new AccountCommand.SetAccessKeyEnabled(accessKey, enabled));
+    }
+
+    public void deleteKey(String accessKey) throws RefusedException, RequestException {
+        metadata.tell(new AccountCommand.DeleteAccessKey(accessKey));
+    }
+}

@@ -1,0 +1,62 @@
+package io.coffer.gateway.access.identity;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.identity.OperatorRole;
+import io.coffer.gateway.core.http.Peer;
+import io.coffer.gateway.core.policy.GivenFacts;
+import io.coffer.gateway.core.policy.Principal;
+import io.coffer.gateway.core.sender.Identity;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Somebody who manages identities.
+ *
+ * @param facts what the request tells the conditions of policies
+ */
+public record Caller(Identity.Signed identity, Map<String, List<String>> facts) {
+    /** The gateway itself, where it keeps the records of logins and of the people of a directory. It may change everything. */
+    public static final Caller GATEWAY = new Caller(
+            new Identity.Signed(new Account(new AccountId("000000000000"), "", "", "", true, true, 0), ""), Map.of());
+
+    public Caller {
+        facts = Map.copyOf(facts);
+    }
+
+    public static Caller of(Identity.Signed identity, Peer peer, long nowMillis) {
+        return new Caller(
+                identity, GivenFacts.ofRequest(nowMillis, peer.address().getAddress(), peer.tls() != null));
+    }
+
+    /** The same caller with one more condition key, such as {@code iam:PolicyARN}. */
+    public Caller with(String key, List<String> values) {
+        Map<String, List<String>> more = new HashMap<>(facts);
+        more.put(key, values);
+        return new Caller(identity, more);
+    }
+
+    public Account account() {
+        return identity.account();
+    }
+
+    public OperatorRole operator() {
+        return identity.standing().operator();
+    }
+
+    /** The id of the user that it is; empty for an account's root, and null for a role's session. */
+    public @Nullable String user() {
+        return switch (identity.principal()) {
+            case Principal.User user -> user.id();
+            case Principal.Root _ -> "";
+            default -> null;
+        };
+    }
+
+    /** @param user an id, or empty for the account's root */
+    public boolean is(AccountId account, String user) {
+        return account.equals(identity.accountId()) && user.equals(user());
+    }
+}

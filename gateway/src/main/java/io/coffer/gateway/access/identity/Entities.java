@@ -1,0 +1,265 @@
+package io.coffer.gateway.access.identity;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.identity.EntitiesReply;
+import io.coffer.common.metadata.identity.Entity;
+import io.coffer.common.metadata.identity.EntityInfo;
+import io.coffer.common.metadata.identity.EntityKind;
+import io.coffer.common.metadata.identity.Group;
+import io.coffer.common.metadata.identity.IdentityCommand;
+import io.coffer.common.metadata.identity.IdentityQuery;
+import io.coffer.common.metadata.identity.ManagedPolicy;
+import io.coffer.common.metadata.identity.OpenIdProvider;
+import io.coffer.common.metadata.identity.PolicyHolder;
+import io.coffer.common.metadata.identity.Role;
+import io.coffer.common.metadata.identity.User;
+import io.coffer.gateway.access.rights.BuiltInPolicies;
+import io.coffer.gateway.access.rights.Holders;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.switches.SwitchSource;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The users, groups, roles, managed policies and identity providers of accounts. Reads are linearizable, so every gateway knows what any has
+ * answered. A change keeps all that it does not name. Thread-safe.
+ */
+public final class Entities {
+    private static final Map<Class<? extends Entity>, EntityKind> KINDS = Map.of(
+            User.class,
+            EntityKind.USER,
+            Group.class,
+            EntityKind.GROUP,
+            Role.class,
+            EntityKind.ROLE,
+            ManagedPolicy.class,
+            EntityKind.POLICY,
+            OpenIdProvider.class,
+            EntityKind.PROVIDER);
+
+    private final IdentityStore store;
+    private final IdentityAccess access;
+    private final SwitchSource switches;
+    private final InstantSource clock;
+    private final RandomTexts texts;
+
+    Entities(
+            IdentityStore store, IdentityAccess access, SwitchSource switches, InstantSource clock, RandomTexts texts) {
+        this.switches = switches;
+        this.store = store;
+        this.access = access;
+        this.clock = clock;
+        this.texts = texts;
+    }
+
+    public static EntityKind kindOf(Class<? extends Entity> type) {
+        return Objects.requireNonNull(KINDS.get(type));
+    }
+
+    /** Whether the cluster has reached the version that has entities. Before that, all other methods refuse with UpgradeUnfinished. */
+    public boolean areOffered() throws RequestException {
+        return store.isOffered();
+    }
+
+    /** By its name in any letter case. */
+    public <E extends Entity> Optional<E> find(Class<E> type, AccountId account, String name) throws RequestException {
+        return store.ask(new IdentityQuery.FindEntity(account, kindOf(type), name)).entities().stream()
+                .map(type::cast)
+                .findFirst();
+    }
+
+    /** NoSuchEntity if there is none. */
+    public <E extends Entity> E require(Class<E> type, AccountId account, String name) throws RequestException {
+        return find(type, account, name).orElseThrow(() -> missing(kindOf(type), name));
+    }
+
+    public static RequestException missing(EntityKind kind, String name) {
+        return new RequestException(
+                RequestError.NO_SUCH_ENTITY,
+                "The " + kind.word() + (EntityLimits.isName(name) ? " with name " + name : "") + " cannot be found.");
+    }
+
+    /** Those of these ids that exist and are of the type, of whichever account. Built-in policies are among them. */
+    public <E extends Entity> List<E> withIds(Class<E> type, List<String> ids) throws RequestException {
+        List<Entity> found = new ArrayList<>();
+        ids.forEach(id -> BuiltInPolicies.withId(id).ifPresent(found::add));
+        List<String> open = ids.stream()
+                .filter(id -> !ManagedPolicy.isBuiltIn(id))
+                .distinct()
+                .toList();
+        while (!open.isEmpty()) {
+            EntitiesReply reply = store.ask(new IdentityQuery.GetEntities(open));
+            found.addAll(reply.entities());
+            open = reply.next().isEmpty() ? List.of() : open.subList(open.indexOf(reply.next()), open.size());
+        }
+        return found.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    public <E extends Entity> Optional<E> withId(Class<E> type, String id) throws RequestException {
+        return withIds(type, List.of(id)).stream().findFirst();
+    }
+
+    /** By name. A page has at most 1,000 entities, and fewer than {@code limit} if they are large. */
+    public <E extends Entity> Page<E> list(Class<E> type, AccountId account, String after, int limit)
+            throws RequestException {
+        return linkedTo(type, account, "", after, limit);
+    }
+
+    /**
+     * The members of a group, or those that have a policy attached or as their boundary.
+     *
+     * @param id of the group or policy, or {@link IdentityQuery#OPERATORS} for the users that have an operator's role
+     */
+    public <E extends Entity> Page<E> linkedTo(Class<E> type, AccountId account, String id, String after, int limit)
+            throws RequestException {
+        EntitiesReply reply = store.ask(new IdentityQuery.ListEntities(account, kindOf(type), id, after, limit));
+        return new Page<>(reply.entities().stream().map(type::cast).toList(), reply.next());
+    }
+
+    /** @param linkedTo the id of a group or policy; empty to count all */
+    public long count(EntityKind kind, AccountId account, String linkedTo) throws RequestException {
+        return store.ask(new IdentityQuery.CountEntities(account, kind, linkedTo))
+                .count();
+    }
+
+    /** The caller with what conditions see of the entity that it acts on: the tags and the boundary. */
+    public Caller about(Caller caller, Entity entity) throws RequestException {
+        Map<String, List<String>> facts = new HashMap<>(caller.facts());
+        entity.info().tags().forEach((key, value) -> {
+            facts.put("aws:ResourceTag/" + key, List.of(value));
+            facts.put("iam:ResourceTag/" + key, List.of(value));
+        });
+        if (entity instanceof PolicyHolder holder
+                && !holder.permissions().boundary().isEmpty()) {
+            withId(ManagedPolicy.class, holder.permissions().boundary())
+                    .ifPresent(boundary -> facts.put("iam:PermissionsBoundary", List.of(boundary.arn())));
+        }
+        return new Caller(caller.identity(), facts);
+    }
+
+    /** An entity with all that decides its rights, for a simulation. */
+    public Holders resolve(AccountId account, List<String> ids) throws RequestException {
+        return new Holders(store.ask(new IdentityQuery.ResolveEntities(account, ids)));
+    }
+
+    /** What an entity begins with that is about to be made: a new id, the path {@code /}, and the time. */
+    public EntityInfo newInfo(EntityKind kind, AccountId account, String name) {
+        long now = clock.millis();
+        return new EntityInfo(texts.entityId(kind), account, name, "/", "", Map.of(), now, now, 0);
+    }
+
+    /** EntityAlreadyExists if the name is taken. */
+    public <E extends Entity> E create(Caller caller, E entity) throws RequestException {
+        if (entity instanceof Role) {
+            switches.ofAccountNow(entity.account()).require(Switch.ROLES);
+        }
+        EntityLimits.atMost(
+                count(entity.kind(), entity.account(), "") + 1,
+                EntityLimits.count(entity.kind()),
+                entity.kind().word() + " entries in one account");
+        return store.add(() -> put(caller, null, entity));
+    }
+
+    /** Changes the entity that has this one's id, as it is stored by then. */
+    public <E extends Entity> E change(Caller caller, E entity, Change<E> change) throws RequestException {
+        return store.change(() -> {
+            E before = current(entity);
+            E after = change.of(before);
+            return put(
+                    caller,
+                    before,
+                    after.equals(before)
+                            ? before
+                            : same(after, after.withInfo(after.info().withChangedMillis(clock.millis()))));
+        });
+    }
+
+    /** The same for a record of logins, which is no change by anybody and touches no rights. */
+    User note(User user, Change<User> change) throws RequestException {
+        return store.add(() -> {
+            User before = current(user);
+            return put(Caller.GATEWAY, before, change.of(before));
+        });
+    }
+
+    private <E extends Entity> E put(Caller caller, @Nullable E before, E after)
+            throws RefusedException, RequestException {
+        access.requireMayChange(caller, before, after);
+        if (after.equals(before)) {
+            return after;
+        }
+        EntityLimits.check(before, after);
+        if (before == null || !before.name().equals(after.name())) {
+            requireFree(after);
+        }
+        store.tell(new IdentityCommand.PutEntity(after));
+        return same(after, after.withInfo(after.info().withRevision(after.info().revision() + 1)));
+    }
+
+    /** Policies may name an account's root as the user that has the account's name, so no other user can have that name. */
+    private void requireFree(Entity entity) throws RequestException {
+        if (entity instanceof User && store.account(entity.account()).name().equalsIgnoreCase(entity.name())) {
+            throw new RequestException(
+                    RequestError.ENTITY_ALREADY_EXISTS,
+                    "The name " + entity.name() + " is that of the account's root user.");
+        }
+    }
+
+    /** Deletes an entity that nothing belongs to, as IAM does: DeleteConflict while it has keys, a password, groups or policies. */
+    public void delete(Caller caller, Entity entity) throws RequestException {
+        delete(caller, entity, false);
+    }
+
+    /** Deletes an entity with its keys, password and policies. DeleteConflict only while others link to it, as members do to a group. */
+    public void deleteWithAll(Caller caller, Entity entity) throws RequestException {
+        delete(caller, entity, true);
+    }
+
+    private void delete(Caller caller, Entity entity, boolean withAll) throws RequestException {
+        store.change(() -> {
+            Entity stored = current(entity);
+            access.requireMayChange(caller, stored, null);
+            String left = withAll ? null : whatIsLeft(stored);
+            if (left != null) {
+                throw new RefusedException(Refusal.ENTITY_IN_USE, "it still has " + left);
+            }
+            store.tell(
+                    new IdentityCommand.DeleteEntity(stored.id(), stored.info().revision(), withAll));
+            return stored;
+        });
+    }
+
+    private static @Nullable String whatIsLeft(Entity entity) {
+        return switch (entity) {
+            case User user when user.password() != null -> "a login profile";
+            case User user when !user.groups().isEmpty() -> "groups";
+            case PolicyHolder holder when !holder.permissions().inline().isEmpty() -> "inline policies";
+            case PolicyHolder holder when !holder.permissions().attached().isEmpty() -> "attached policies";
+            case ManagedPolicy policy when policy.versions().size() > 1 -> "versions beside the default one";
+            default -> null;
+        };
+    }
+
+    private <E extends Entity> E current(E entity) throws RequestException {
+        if (ManagedPolicy.isBuiltIn(entity.id())) {
+            throw new RequestException(RequestError.ACCESS_DENIED, "A built-in policy cannot be changed or deleted.");
+        }
+        return same(entity, withId(Entity.class, entity.id()).orElseThrow(() -> missing(entity.kind(), entity.name())));
+    }
+
+    /** Every kind of entity is a final class, and an id or a copy keeps its kind. */
+    @SuppressWarnings("unchecked")
+    private static <E extends Entity> E same(E like, Entity entity) {
+        return (E) like.getClass().cast(entity);
+    }
+}

@@ -1,0 +1,104 @@
+package io.coffer.gateway.access.identity;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.identity.IdentityCommand;
+import io.coffer.common.metadata.identity.IdentityQuery;
+import io.coffer.gateway.access.auth.ClusterCredentials;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Refusals;
+
+/** The system group as the services of this package use it: refusals become errors, and changes are tried again after a conflict. Thread-safe. */
+record IdentityStore(MetadataService metadata, ClusterCredentials credentials) {
+    /** How often a change is tried while others change the same thing. Terraform makes ten calls at once. */
+    private static final int MAX_ATTEMPTS = 32;
+
+    /** Reads something, and changes it by compare and set. */
+    @FunctionalInterface
+    interface Attempt<T> {
+        T run() throws RefusedException, RequestException;
+    }
+
+    boolean isOffered() throws RequestException {
+        return metadata.hasReached(KnownVersions.IDENTITIES);
+    }
+
+    void requireOffered() throws RequestException {
+        if (!isOffered()) {
+            throw new RequestException(RequestError.UPGRADE_UNFINISHED);
+        }
+    }
+
+    <R extends Reply> R ask(IdentityQuery<R> query) throws RequestException {
+        requireOffered();
+        try {
+            return metadata.ask(query);
+        } catch (RefusedException e) {
+            throw error(e);
+        }
+    }
+
+    Account account(AccountId id) throws RequestException {
+        try {
+            return metadata.ask(new AccountQuery.GetAccount(id)).account();
+        } catch (RefusedException e) {
+            throw error(e);
+        }
+    }
+
+    void tell(IdentityCommand command) throws RefusedException, RequestException {
+        requireOffered();
+        metadata.tell(command);
+    }
+
+    /** Makes a change that no key in use can depend on, such as a new user. */
+    <T> T add(Attempt<T> attempt) throws RequestException {
+        for (int attempts = 1; ; attempts++) {
+            try {
+                return attempt.run();
+            } catch (RefusedException e) {
+                if (e.refusal() != Refusal.STALE_EPOCH || attempts == MAX_ATTEMPTS) {
+                    throw error(e);
+                }
+            }
+        }
+    }
+
+    /** Makes a change, which is in force at this gateway when it returns. */
+    <T> T change(Attempt<T> attempt) throws RequestException {
+        T result = add(attempt);
+        credentials.refresh();
+        return result;
+    }
+
+    void change(IdentityCommand command) throws RequestException {
+        change(() -> {
+            tell(command);
+            return Reply.DONE;
+        });
+    }
+
+    static RequestException error(RefusedException e) {
+        return switch (e.refusal()) {
+            case STALE_EPOCH -> new RequestException(RequestError.CONCURRENT_MODIFICATION);
+            case NO_SUCH_ACCOUNT -> new RequestException(RequestError.NO_SUCH_ENTITY, "There is no such account.");
+            case NO_SUCH_ACCESS_KEY ->
+                new RequestException(RequestError.NO_SUCH_ENTITY, "There is no such access key.");
+            case ACCESS_KEY_EXISTS ->
+                new RequestException(RequestError.ENTITY_ALREADY_EXISTS, "The access key id is taken.");
+            case INVALID_ARGUMENT ->
+                new RequestException(RequestError.VALIDATION_ERROR, "This cannot be done: " + e.detail() + ".");
+            case ENTITY_TOO_LARGE ->
+                new RequestException(RequestError.LIMIT_EXCEEDED, "It cannot be used: " + e.detail() + ".");
+            case VERSION_TOO_LOW -> new RequestException(RequestError.UPGRADE_UNFINISHED);
+            default -> Refusals.toS3(e);
+        };
+    }
+}

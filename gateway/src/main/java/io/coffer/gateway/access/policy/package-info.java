@@ -1,9 +1,0 @@
-/**
- * The language of policies of all kinds, and the one evaluator that combines them: parsed once, then asked without I/O.
- *
- * <p>May use: Jackson.
- */
-@NullMarked
-package io.coffer.gateway.access.policy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,23 @@
+package io.coffer.gateway.access.request;
+
+import io.coffer.gateway.core.error.RequestException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one decision whether a request may do what it asks. The pipeline asks about the request's target; operations ask about what it can't see:
+ * the source of a copy, each of many keys, what a body wants changed, what is shown of a version beside its bytes.
+ */
+public interface AccessCheck {
+    /** AccessDenied unless the request is allowed. */
+    Permit require(AccessQuestion question) throws RequestException;
+
+    /** The same for who goes on without it; null when it isn't allowed. */
+    @Nullable
+    Permit ask(AccessQuestion question) throws RequestException;
+
+    /** AccessDenied when no part of the request can be allowed, whatever it will turn out to act on. */
+    Permit requirePossible(AccessQuestion question) throws RequestException;
+
+    /** Whether who asks for what isn't there may be told so. */
+    boolean mayKnowWhatIsMissing(AccessQuestion question) throws RequestException;
+}

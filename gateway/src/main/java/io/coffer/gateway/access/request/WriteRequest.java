@@ -1,0 +1,146 @@
+package io.coffer.gateway.access.request;
+
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.gateway.core.acl.AclRequest;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.ContentHeaders;
+import io.coffer.gateway.core.header.EncryptionHeaders;
+import io.coffer.gateway.core.header.LockHeaders;
+import io.coffer.gateway.core.header.TagSet;
+import io.coffer.gateway.core.header.TaggingHeader;
+import io.coffer.gateway.core.header.UserMetadata;
+import io.coffer.gateway.core.header.WriteConditions;
+import io.coffer.gateway.core.http.Headers;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a write asks for besides its bytes: metadata, tags, a lock, an access control list, encryption and conditions. Which permissions the
+ * request needs, what policies compare and what the operation does all come from here, so that nothing can be asked for that wasn't allowed.
+ *
+ * <p>Each part is parsed when somebody first needs it, and then kept: most requests ask for nothing. The {@code asksFor} methods also count
+ * what is malformed, which the operation refuses when it takes the part itself. Used by the request's own thread.
+ */
+public final class WriteRequest {
+    private static final List<String> TELLING =
+            List.of("If-Match", "If-None-Match", "x-amz-if-match-size", "x-amz-if-match-last-modified-time");
+
+    private final Headers headers;
+    private @Nullable ObjectAttributes attributes;
+    private @Nullable TagSet tags;
+    private @Nullable VersionLock lock;
+    private @Nullable AclRequest acl;
+    private @Nullable WriteCondition condition;
+
+    /** @param headers those that were sent, or that stand for a form's fields or a signed query's parameters */
+    public WriteRequest(Headers headers) {
+        this.headers = headers;
+    }
+
+    /** Everything that is stored with the object as the writer says it: content headers, storage class, metadata, tags and lock. */
+    public ObjectAttributes attributes() throws RequestException {
+        ObjectAttributes known = attributes;
+        if (known == null) {
+            known = new ObjectAttributes(
+                    ContentHeaders.stored(headers), UserMetadata.parse(headers), tags().tags(), lock(), null);
+            attributes = known;
+        }
+        return known;
+    }
+
+    public TagSet tags() throws RequestException {
+        TagSet known = tags;
+        if (known == null) {
+            known = TaggingHeader.parse(headers);
+            tags = known;
+        }
+        return known;
+    }
+
+    public VersionLock lock() throws RequestException {
+        VersionLock known = lock;
+        if (known == null) {
+            known = LockHeaders.parse(headers);
+            lock = known;
+        }
+        return known;
+    }
+
+    public AclRequest acl() throws RequestException {
+        AclRequest known = acl;
+        if (known == null) {
+            known = AclRequest.of(headers);
+            acl = known;
+        }
+        return known;
+    }
+
+    public WriteCondition condition() throws RequestException {
+        WriteCondition known = condition;
+        if (known == null) {
+            known = WriteConditions.ofWrite(headers);
+            condition = known;
+        }
+        return known;
+    }
+
+    /** @param mayTravel whether customers' keys may come in this request */
+    public EncryptionHeaders.Wish encryption(boolean mayTravel) throws RequestException {
+        return EncryptionHeaders.parse(headers, mayTravel);
+    }
+
+    public boolean asksForEncryption() {
+        return EncryptionHeaders.any(headers);
+    }
+
+    public boolean asksForAcl() {
+        return AclRequest.isIn(headers);
+    }
+
+    /** Whether the list takes a permission of its own: {@code private} and {@code bucket-owner-full-control} do not. */
+    public boolean asksToGrant() {
+        return AclRequest.grantsToOthers(headers);
+    }
+
+    public boolean asksForTags() {
+        String text = headers.first(TaggingHeader.HEADER);
+        return text != null && !text.isEmpty();
+    }
+
+    public boolean asksForRetention() {
+        return headers.contains(LockHeaders.MODE) || headers.contains(LockHeaders.UNTIL);
+    }
+
+    public boolean asksForLegalHold() {
+        return headers.contains(LockHeaders.HOLD);
+    }
+
+    /** Whether success or failure says what an object is like; that it is there at all may be found out by writing. */
+    public boolean asksWhatIsThere() {
+        for (String name : TELLING) {
+            String value = headers.first(name);
+            if (value != null && !value.strip().equals("*")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The mode of the retention as it was written, with which policies compare it; null for none. */
+    public @Nullable String retentionMode() {
+        return headers.first(LockHeaders.MODE);
+    }
+
+    /** The end of the retention in milliseconds since 1970, for policies; 0 for none, and for one that isn't well-formed. */
+    public long retentionEndMillis() {
+        String until = headers.first(LockHeaders.UNTIL);
+        return until == null ? 0 : LockHeaders.timeOf(until).orElse(0L);
+    }
+
+    /** The legal hold as it was written, with which policies compare it; null for none. */
+    public @Nullable String legalHold() {
+        return headers.first(LockHeaders.HOLD);
+    }
+}

@@ -1,0 +1,48 @@
+package io.coffer.gateway.access.settings;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.switches.SwitchSource;
+import io.coffer.gateway.core.xml.OwnershipControls;
+import io.coffer.gateway.store.metadata.AccountDocuments;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What buckets get when their creators don't say what they want: by the cluster's configuration, or by what is set for an account. Thread-safe. */
+public final class NewBuckets {
+    private static final String OWNERSHIP = "account-object-ownership/";
+
+    private final SwitchSource switches;
+    private final AccountDocuments ownerships;
+
+    public NewBuckets(MetadataService metadata, SwitchSource switches) {
+        this.switches = switches;
+
+        this.ownerships = new AccountDocuments(metadata, OWNERSHIP);
+    }
+
+    /** The ownership of objects in a bucket that the account makes. */
+    public ObjectOwnership ownership(AccountId creator) throws RequestException {
+        return switches.ofAccountNow(creator).get(Switch.OWNERSHIP);
+    }
+
+    /** What is set for the account; empty where the configuration holds. */
+    public Optional<ObjectOwnership> ownershipOf(AccountId account) throws RequestException {
+        ByteBuffer stored = ownerships.find(account);
+        // A later version may know more of them.
+        return stored == null
+                ? Optional.empty()
+                : OwnershipControls.ownership(
+                        StandardCharsets.UTF_8.decode(stored.duplicate()).toString());
+    }
+
+    /** @param ownership null to let the configuration hold */
+    public void setOwnership(AccountId account, @Nullable ObjectOwnership ownership) throws RequestException {
+        ownerships.set(account, ownership == null ? null : StandardCharsets.UTF_8.encode(ownership.text()));
+    }
+}

@@ -1,0 +1,62 @@
+package io.coffer.gateway.access.share;
+
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * A part of the heap, or another amount that is divided. A group gets no more once it holds three times the rest, and one of its members no more once it holds twice the rest,
+ * so something is always left for other groups and for other members. Thread-safe.
+ */
+public final class SharedBytes {
+    private static final int GROUP_TO_REST = 3;
+    private static final int MEMBER_TO_REST = 2;
+
+    private final String use;
+    private final long capacity;
+
+    // All guarded by this.
+    private final Map<String, Long> byGroup = new HashMap<>();
+    private final Map<Party, Long> byMember = new HashMap<>();
+    private long left;
+    private long refused;
+
+    /** @param refused since the start */
+    public record Figures(long used, long capacity, long refused) {}
+
+    /** @param use for the reason of a refusal */
+    SharedBytes(String use, long capacity) {
+        this.use = use;
+        this.capacity = capacity;
+        this.left = capacity;
+    }
+
+    /** SlowDown if the party has its share. */
+    synchronized void take(Party party, long bytes) throws RequestException {
+        long rest = left - bytes;
+        if (byGroup.getOrDefault(party.group(), 0L) + bytes > GROUP_TO_REST * rest
+                || !party.member().isEmpty() && byMember.getOrDefault(party, 0L) + bytes > MEMBER_TO_REST * rest) {
+            refused++;
+            throw new RequestException(RequestError.SLOW_DOWN)
+                    .because("the sender's requests take its whole share of the " + use);
+        }
+        count(party, bytes);
+    }
+
+    synchronized void giveBack(Party party, long bytes) {
+        count(party, -bytes);
+    }
+
+    private void count(Party party, long bytes) {
+        if (bytes != 0) {
+            left -= bytes;
+            byGroup.merge(party.group(), bytes, (held, more) -> held + more == 0 ? null : held + more);
+            byMember.merge(party, bytes, (held, more) -> held + more == 0 ? null : held + more);
+        }
+    }
+
+    synchronized Figures figures() {
+        return new Figures(capacity - left, capacity, refused);
+    }
+}

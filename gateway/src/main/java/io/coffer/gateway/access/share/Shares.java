@@ -1,0 +1,99 @@
+package io.coffer.gateway.access.share;
+
+import io.coffer.gateway.core.http.BodyTransfer;
+import io.coffer.gateway.core.http.HttpLimits;
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * The queues and parts of the heap that one gateway divides among its clients. Thread-safe.
+ *
+ * @param calls of IAM, STS, Keystone, MinIO's admin protocol and the admin interface whose sender is known
+ * @param logins calls of the same protocols whose sender is not known yet. They are kept apart, so strangers delay no signed call
+ * @param passwords hashes of passwords; each takes 19 MiB and a core
+ * @param bodyKeys derivations of keys for MinIO's admin protocol; each takes 64 MiB and a core
+ * @param simulations of policies
+ * @param decisions slices of the costly decisions about S3 requests. A request holds its place while it rests, and not while it works
+ * @param documents of S3 requests
+ * @param callBodies the bodies of calls and logins
+ * @param callUploads calls and logins whose bodies are still arriving
+ * @param callDownloads objects that the admin interface sends
+ * @param connections requests of all protocols whose sender is known. The limits of single kinds add up to more than a listener has
+ */
+public record Shares(
+        Turns calls,
+        Turns logins,
+        Turns passwords,
+        Turns bodyKeys,
+        Turns simulations,
+        Turns decisions,
+        PolicyMemory policies,
+        DocumentMemory documents,
+        DocumentMemory callBodies,
+        UploadPlaces callUploads,
+        RequestPlaces callDownloads,
+        RequestPlaces connections) {
+    private static final int WAITING = 1024;
+
+    /** Logins, forms and the bodies of unknown senders must fit into the connections that one tenant leaves. */
+    private static final int WAITING_LOGINS = 256;
+
+    /** One tenant leaves 768 of the default 4,096 connections. */
+    private static final int RESERVED_QUARTERS_OF_CONNECTIONS = 3;
+
+    /** A waiting S3 request keeps its place among those under way. */
+    private static final int WAITING_REQUESTS = 256;
+
+    /** Below the time for which clients wait for an answer, also for a call that waits in two queues. */
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    private static final Duration INNER_PATIENCE = Duration.ofSeconds(10);
+
+    private static final long CALL_BODY_BYTES = 16L << 20;
+
+    /** A call that waits for its client keeps its connection, too. */
+    private static final int CALL_TRANSFERS = 256;
+
+    /** For the default number of connections, and without tenants of visitors. */
+    public static Shares standard() {
+        return of(HttpLimits.DEFAULT.maxConnections(), _ -> "");
+    }
+
+    public static Shares of(int connections, RequestPlaces.Owners owners) {
+        return new Shares(
+                new Turns("calls", new Turns.Limits(48, 8, WAITING, PATIENCE)),
+                new Turns("logins", new Turns.Limits(64, 16, WAITING_LOGINS, PATIENCE)),
+                new Turns("passwords", new Turns.Limits(2, 1, WAITING, INNER_PATIENCE)),
+                new Turns("sealed bodies", new Turns.Limits(1, 1, WAITING, INNER_PATIENCE)),
+                new Turns("simulations", new Turns.Limits(2, 1, WAITING, INNER_PATIENCE)),
+                new Turns("costly decisions", new Turns.Limits(2, 1, WAITING_REQUESTS, INNER_PATIENCE)),
+                PolicyMemory.ofHeap(),
+                DocumentMemory.ofHeap(),
+                new DocumentMemory(CALL_BODY_BYTES),
+                new UploadPlaces(CALL_TRANSFERS),
+                new RequestPlaces(CALL_TRANSFERS, owners),
+                new RequestPlaces(connections, RESERVED_QUARTERS_OF_CONNECTIONS, owners));
+    }
+
+    /** For a call that has just come. */
+    public Ticket ticket(BodyTransfer body) {
+        return new Ticket(this, body);
+    }
+
+    public Map<String, Turns.Figures> queueFigures() {
+        return Map.of(
+                "calls", calls.figures(),
+                "logins", logins.figures(),
+                "passwords", passwords.figures(),
+                "body_keys", bodyKeys.figures(),
+                "simulations", simulations.figures(),
+                "decisions", decisions.figures());
+    }
+
+    public Map<String, SharedBytes.Figures> memoryFigures() {
+        return Map.of(
+                "policies", policies.figures(),
+                "documents", documents.figures(),
+                "call_bodies", callBodies.figures());
+    }
+}

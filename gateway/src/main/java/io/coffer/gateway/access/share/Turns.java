@@ -1,0 +1,187 @@
+package io.coffer.gateway.access.share;
+
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fixed number of places for work, with a queue that is fair to {@link Party parties}. Thread-safe.
+ *
+ * <p>A free place goes to the group that has the fewest places, and among equals to the one that was served longest ago. The same rule picks a
+ * member of that group. When the queue is full, the newest call of the party with the most waiting calls is refused.
+ */
+public final class Turns {
+    private static final Comparator<Line> NEXT =
+            Comparator.<Line>comparingInt(line -> line.running).thenComparingLong(line -> line.served);
+    private static final Comparator<Line> LENGTH = Comparator.comparingInt(line -> line.waiting);
+
+    private final String work;
+    private final Limits limits;
+
+    // All guarded by this.
+    private final Line all = new Line(null, "");
+    private long ticks;
+    private long refused;
+
+    /**
+     * @param places for all groups together
+     * @param share the most places of one group
+     * @param waiting the length of the queue
+     * @param patience the longest wait
+     */
+    public record Limits(int places, int share, int waiting, Duration patience) {}
+
+    /** @param refused since the start */
+    public record Figures(int running, int waiting, long refused) {}
+
+    /** The calls of all parties, of a group, or of a member. Only a member's line has a queue. */
+    private final class Line {
+        final @Nullable Line above;
+        final String name;
+        final Map<String, Line> below = new HashMap<>();
+        final ArrayDeque<Turn> queue = new ArrayDeque<>(1);
+        long served = ticks++;
+        int running;
+        int waiting;
+
+        Line(@Nullable Line above, String name) {
+            this.above = above;
+            this.name = name;
+        }
+
+        Line below(String name) {
+            return below.computeIfAbsent(name, _ -> new Line(this, name));
+        }
+
+        void count(int moreRunning, int moreWaiting) {
+            running += moreRunning;
+            waiting += moreWaiting;
+            if (moreRunning > 0) {
+                served = ticks++;
+            }
+            if (above != null) {
+                if (running + waiting == 0) {
+                    above.below.remove(name);
+                }
+                above.count(moreRunning, moreWaiting);
+            }
+        }
+    }
+
+    private enum State {
+        WAITING,
+        RUNNING,
+        ENDED
+    }
+
+    /** One call's place. Closing it more than once does no harm. */
+    public final class Turn implements AutoCloseable {
+        private final Line line;
+        private final CountDownLatch decided = new CountDownLatch(1);
+        private State state = State.WAITING;
+
+        private Turn(Line line) {
+            this.line = line;
+        }
+
+        /** Waits for the place. SlowDown if the call is refused. */
+        Turn await() throws RequestException {
+            try {
+                boolean _ = decided.await(limits.patience().toNanos(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            synchronized (Turns.this) {
+                if (state == State.RUNNING) {
+                    return this;
+                }
+                if (state == State.WAITING) {
+                    refuse(this);
+                }
+            }
+            throw new RequestException(RequestError.SLOW_DOWN).because("too many " + work + " are waiting");
+        }
+
+        boolean isRunning() {
+            synchronized (Turns.this) {
+                return state == State.RUNNING;
+            }
+        }
+
+        @Override
+        public void close() {
+            synchronized (Turns.this) {
+                if (state == State.RUNNING) {
+                    state = State.ENDED;
+                    line.count(-1, 0);
+                    serveNext();
+                }
+            }
+        }
+    }
+
+    /** @param work in the plural, for the reason of a refusal */
+    public Turns(String work, Limits limits) {
+        this.work = work;
+        this.limits = limits;
+    }
+
+    /** Waits for a place. SlowDown if the queue is full or the wait is too long. */
+    public Turn enter(Party party) throws RequestException {
+        return join(party).await();
+    }
+
+    synchronized Turn join(Party party) {
+        Turn turn = new Turn(all.below(party.group()).below(party.member()));
+        turn.line.queue.addLast(turn);
+        turn.line.count(0, 1);
+        serveNext();
+        if (all.waiting > limits.waiting()) {
+            Line group = Collections.max(all.below.values(), LENGTH);
+            refuse(Collections.max(group.below.values(), LENGTH).queue.getLast());
+        }
+        return turn;
+    }
+
+    /** Each arrival or departure lets at most one call begin. */
+    private void serveNext() {
+        Line group =
+                all.running < limits.places() ? next(all.below.values(), one -> one.running < limits.share()) : null;
+        Line member = group == null ? null : next(group.below.values(), _ -> true);
+        if (member != null) {
+            Turn turn = member.queue.removeFirst();
+            member.count(1, -1);
+            turn.state = State.RUNNING;
+            turn.decided.countDown();
+        }
+    }
+
+    private static @Nullable Line next(Collection<Line> lines, Predicate<Line> eligible) {
+        return lines.stream()
+                .filter(line -> line.waiting > 0 && eligible.test(line))
+                .min(NEXT)
+                .orElse(null);
+    }
+
+    private void refuse(Turn turn) {
+        turn.line.queue.remove(turn);
+        turn.line.count(0, -1);
+        turn.state = State.ENDED;
+        turn.decided.countDown();
+        refused++;
+    }
+
+    public synchronized Figures figures() {
+        return new Figures(all.running, all.waiting, refused);
+    }
+}

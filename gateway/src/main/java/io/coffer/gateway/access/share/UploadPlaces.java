@@ -1,0 +1,95 @@
+package io.coffer.gateway.access.share;
+
+import io.coffer.gateway.core.http.BodyTransfer;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fixed number of places for requests whose bodies are still arriving. Thread-safe.
+ *
+ * <p>While a place is free, a client may be as slow as it likes. When none is, a new upload takes the place of a slow one, which is cut. That
+ * one belongs to the tenant with the most places and to its account with the most, and never to a party with fewer places than the
+ * newcomer's. Within the account it is the one that has sent least, so that uploads which are far along finish even while the cut ones keep
+ * coming back. A tenant with more than half of all places loses even a fast upload to a tenant with less than a sixteenth.
+ */
+public final class UploadPlaces {
+    private static final int SMALL_SHARE_PARTS = 16;
+
+    private final int capacity;
+
+    /** The party of each upload, oldest upload first. Guarded by this, as are the counts. */
+    private final Map<BodyTransfer, Party> uploads = new LinkedHashMap<>();
+
+    private final Map<String, Integer> placesByGroup = new HashMap<>();
+    private final Map<Party, Integer> placesByMember = new HashMap<>();
+
+    public UploadPlaces(int capacity) {
+        this.capacity = capacity;
+    }
+
+    /** Gives the upload a place. Returns false if all are taken and no upload can be cut. */
+    public synchronized boolean tryEnter(BodyTransfer upload, Party party) {
+        if (uploads.size() >= capacity) {
+            BodyTransfer victim = findVictim(BodyTransfer::isSlow, rank(party));
+            if (victim == null && placesOfGroup(party) < capacity / SMALL_SHARE_PARTS) {
+                victim = findVictim(_ -> true, rank(capacity / 2 + 1, 0));
+            }
+            if (victim == null) {
+                return false;
+            }
+            leave(victim);
+            victim.cut();
+        }
+        uploads.put(upload, party);
+        count(party, 1);
+        return true;
+    }
+
+    /** Finds the upload to cut among those of parties with at least this rank. */
+    private @Nullable BodyTransfer findVictim(Predicate<BodyTransfer> eligible, long leastRank) {
+        BodyTransfer found = null;
+        long highestRank = leastRank;
+        long fewestBytes = Long.MAX_VALUE;
+        for (Map.Entry<BodyTransfer, Party> entry : uploads.entrySet()) {
+            BodyTransfer upload = entry.getKey();
+            long rank = rank(entry.getValue());
+            if (rank >= highestRank
+                    && eligible.test(upload)
+                    && (rank > highestRank || upload.bytesRead() < fewestBytes)) {
+                found = upload;
+                highestRank = rank;
+                fewestBytes = upload.bytesRead();
+            }
+        }
+        return found;
+    }
+
+    private long rank(Party party) {
+        return rank(placesOfGroup(party), placesByMember.getOrDefault(party, 0));
+    }
+
+    /** Orders parties by the places of their group, and then by their own. */
+    private static long rank(int ofGroup, int ofMember) {
+        return (long) ofGroup << Integer.SIZE | ofMember;
+    }
+
+    private int placesOfGroup(Party party) {
+        return placesByGroup.getOrDefault(party.group(), 0);
+    }
+
+    private void count(Party party, int change) {
+        placesByGroup.merge(party.group(), change, (held, more) -> held + more == 0 ? null : held + more);
+        placesByMember.merge(party, change, (held, more) -> held + more == 0 ? null : held + more);
+    }
+
+    /** Does nothing if the upload has lost its place already. */
+    public synchronized void leave(BodyTransfer upload) {
+        Party party = uploads.remove(upload);
+        if (party != null) {
+            count(party, -1);
+        }
+    }
+}

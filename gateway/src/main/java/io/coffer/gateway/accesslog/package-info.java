@@ -1,5 +1,0 @@
-/** Access logs of buckets: one line in Amazon's format for each request, delivered as objects into the bucket that the owner chose. */
-@NullMarked
-package io.coffer.gateway.accesslog;
-
-import org.jspecify.annotations.NullMarked;

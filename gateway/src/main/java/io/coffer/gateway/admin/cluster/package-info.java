@@ -1,9 +1,0 @@
-/**
- * The admin routes for nodes, disks, volumes, repair, verification, backups and upgrades.
- *
- * <p>May use: Jackson.
- */
-@NullMarked
-package io.coffer.gateway.admin.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The admin routes for regions and for the own domains of sites. */
-@NullMarked
-package io.coffer.gateway.admin.host;
-
-import org.jspecify.annotations.NullMarked;

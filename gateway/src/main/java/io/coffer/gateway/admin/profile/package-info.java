@@ -1,9 +1,0 @@
-/**
- * The admin routes for profiles, and for the switches of the cluster, tenants, accounts and buckets.
- *
- * <p>May use: Jackson.
- */
-@NullMarked
-package io.coffer.gateway.admin.profile;
-
-import org.jspecify.annotations.NullMarked;

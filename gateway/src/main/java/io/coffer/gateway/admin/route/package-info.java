@@ -1,9 +1,0 @@
-/**
- * What the routes of the admin interface are made of, and the OpenAPI document that is derived from them.
- *
- * <p>May use: Jackson.
- */
-@NullMarked
-package io.coffer.gateway.admin.route;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * The admin routes for buckets, usage, protection policies and the key store.
- *
- * <p>May use: Jackson.
- */
-@NullMarked
-package io.coffer.gateway.admin.storage;
-
-import org.jspecify.annotations.NullMarked;

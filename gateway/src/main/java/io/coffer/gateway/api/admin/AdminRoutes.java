@@ -1,0 +1,37 @@
+package io.coffer.gateway.api.admin;
+
+import io.coffer.gateway.api.admin.cluster.ClusterRoutes;
+import io.coffer.gateway.api.admin.delivery.DeliveryRoutes;
+import io.coffer.gateway.api.admin.host.HostRoutes;
+import io.coffer.gateway.api.admin.identity.IdentityRoutes;
+import io.coffer.gateway.api.admin.profile.ProfileRoutes;
+import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.OpenApi;
+import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.admin.route.RouteTable;
+import io.coffer.gateway.api.admin.storage.StorageRoutes;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/** The table of all routes under {@code /v1}. */
+final class AdminRoutes {
+    private AdminRoutes() {}
+
+    static RouteTable of(AdminParts parts) {
+        Reach reach = new Reach(parts);
+        List<Route> routes = new ArrayList<>();
+        routes.addAll(IdentityRoutes.of(parts, reach));
+        routes.addAll(StorageRoutes.of(parts, reach));
+        routes.addAll(ProfileRoutes.of(parts, reach));
+        routes.addAll(HostRoutes.of(parts));
+        routes.addAll(ClusterRoutes.of(parts));
+        routes.addAll(DeliveryRoutes.of(parts, reach));
+        routes.add(Route.route(
+                        "GetOpenApi", "GET openapi.json", Access.UNSIGNED, "The OpenAPI document of this interface.")
+                .answers(JsonNode.class, _ -> OpenApi.of(routes, parts.version())));
+        return new RouteTable(routes);
+    }
+}

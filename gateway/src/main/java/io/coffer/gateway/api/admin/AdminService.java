@@ -1,0 +1,248 @@
+package io.coffer.gateway.api.admin;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.trace.Work;
+import io.coffer.gateway.access.auth.Authenticator;
+import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.request.Authentication;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.share.Ticket;
+import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Download;
+import io.coffer.gateway.api.admin.route.Failure;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.admin.route.RouteTable;
+import io.coffer.gateway.api.admin.route.Scope;
+import io.coffer.gateway.api.web.Visits;
+import io.coffer.gateway.core.audit.AuditEvent;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Exchange;
+import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.http.RequestBodyException;
+import io.coffer.gateway.core.http.RequestHead;
+import io.coffer.gateway.core.http.ResponseHead;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.store.payload.ObjectBodies;
+import io.coffer.gateway.store.payload.ObjectBody;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The admin endpoint: {@code /healthz}, {@code /readyz} and {@code /metrics} for anybody who reaches the port, and the routes under
+ * {@code /v1} for those whom each of them names. Thread-safe; each request runs on a virtual thread of its own.
+ */
+public final class AdminService implements ExchangeHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(AdminService.class);
+
+    /** Names of the credential scope that the authenticator must accept; the first is preferred. */
+    public static final List<String> SIGNING_SERVICES = List.of("coffer-admin", "s3");
+
+    private static final int MAX_BODY_BYTES = 64 * 1024;
+
+    private final AdminParts parts;
+    private final HealthService health;
+    private final RouteTable routes;
+
+    /** Made when the first document is written: most processes are never asked. */
+    private static final class Json {
+        static final JsonMapper MAPPER = JsonMapper.shared();
+    }
+
+    public AdminService(AdminParts parts) {
+        this.parts = parts;
+        this.health = new HealthService(parts.readiness(), parts.metrics());
+        this.routes = AdminRoutes.of(parts);
+    }
+
+    List<Route> routes() {
+        return routes.routes();
+    }
+
+    /** @param download is sent in place of the rest; null for any other answer */
+    private record Answer(
+            int status,
+            String type,
+            ByteBuffer body,
+            @Nullable Download download) {
+        Answer(int status, String type, ByteBuffer body) {
+            this(status, type, body, null);
+        }
+
+        static Answer json(int status, Object document) {
+            return new Answer(status, "application/json", ByteBuffer.wrap(Json.MAPPER.writeValueAsBytes(document)));
+        }
+    }
+
+    @Override
+    public void handle(Exchange exchange) {
+        String requestId = parts.ids().nextId();
+        try (Work.Scope scope = new Work(requestId).enter();
+                Ticket ticket = parts.identities().shares().ticket(exchange.transfer())) {
+            handle(exchange, requestId, ticket);
+        }
+    }
+
+    private void handle(Exchange exchange, String requestId, Ticket ticket) {
+        AuditNotes audit = new AuditNotes(
+                parts.audit(),
+                AuditEvent.begin(
+                        AuditEvent.Api.ADMIN,
+                        requestId,
+                        parts.clock().millis(),
+                        exchange.peer().address()));
+        Answer answer;
+        try {
+            answer = answer(exchange, requestId, audit, ticket);
+        } catch (AdminException | RequestException | RefusedException | IOException | RuntimeException e) {
+            AdminException refusal = refusal(e);
+            audit.refused(refusal, e);
+            answer = Answer.json(refusal.status(), Failure.of(refusal, requestId));
+        }
+        ticket.endTurn();
+        try {
+            send(exchange, answer, requestId);
+        } catch (IOException e) {
+            LOG.debug("an admin request: the answer broke off", e);
+        }
+    }
+
+    private static AdminException refusal(Exception failure) {
+        String message = String.valueOf(failure.getMessage());
+        return switch (failure) {
+            case AdminException e -> e;
+            case RequestException e ->
+                new AdminException(e.error().status(), e.error().code(), message);
+            case RefusedException e -> AdminException.of(e);
+            case BackupException _ -> new AdminException(503, "ServiceUnavailable", message);
+            case RequestBodyException _ -> AdminException.invalid("the body didn't arrive: " + message);
+            default -> {
+                LOG.error("an admin request failed", failure);
+                yield new AdminException(500, "InternalError", "an internal error, see the log");
+            }
+        };
+    }
+
+    private static void send(Exchange exchange, Answer answer, String requestId) throws IOException {
+        Download download = answer.download();
+        if (download != null) {
+            Visits.send(exchange, download.visit(), download.response());
+            return;
+        }
+        Headers.Builder headers =
+                new Headers.Builder().add("x-amz-request-id", requestId).add("Cache-Control", "no-store");
+        if (answer.body().hasRemaining()) {
+            headers.add("Content-Type", answer.type());
+        }
+        ResponseHead head = new ResponseHead(answer.status(), headers.build());
+        if (exchange.head().method().equals("HEAD")) {
+            exchange.respondHead(head, answer.body().remaining());
+        } else {
+            exchange.respond(head, answer.body());
+        }
+    }
+
+    private Answer answer(Exchange exchange, String requestId, AuditNotes audit, Ticket ticket)
+            throws BackupException, AdminException, RefusedException, RequestException, IOException {
+        RequestHead head = exchange.head();
+        Request request = Request.parse(head.method(), head.target(), head.headers(), null);
+        boolean reads = head.method().equals("GET") || head.method().equals("HEAD");
+        if (reads) {
+            Optional<HealthService.Answer> said = health.at(request.path());
+            if (said.isPresent()) {
+                return new Answer(
+                        said.get().status(),
+                        said.get().type(),
+                        StandardCharsets.UTF_8.encode(said.get().text()));
+            }
+        }
+        List<String> segments = RouteTable.segments(request.path());
+        Optional<Route> found = routes.find(head.method(), segments);
+        found.ifPresent(route -> audit.routed(route, segments));
+        if (found.isPresent() && found.get().access().level() == Access.Level.UNSIGNED) {
+            return run(new AdminRequest(found.get(), null, Scope.ACCOUNT, segments, request, ""), audit, ticket);
+        }
+        long now = parts.clock().millis();
+        requireNotOfS3(request);
+        Authentication authentication = parts.authenticator().authenticate(request, now);
+        audit.by(authentication.identity());
+        Request signed = request.authenticated(requestId, authentication, exchange.peer(), now);
+        Caller caller = parts.identities().caller(signed, "admin");
+        Route route = found.orElseThrow(() -> routes.missing(segments));
+        Scope scope = Scope.of(route, caller);
+        ticket.sentBy(caller.identity());
+        String body =
+                read(ObjectBodies.open(exchange.body(), authentication.payload(), head.headers()), caller, ticket);
+        ticket.awaitTurn(caller.identity());
+        return run(new AdminRequest(route, caller, scope, segments, signed, body), audit, ticket);
+    }
+
+    /**
+     * Applications sign S3 requests for keys that their visitors choose, such as {@code v1/keys}, so no signature that S3 would obey counts
+     * here. With the bucket in the path there is no such signature, because {@code v1} is too short for the name of a bucket.
+     */
+    private void requireNotOfS3(Request request) throws AdminException, RequestException {
+        if (Authenticator.isPresigned(request)) {
+            throw AdminException.denied(
+                    "the admin interface takes no presigned links: put the signature into the Authorization header");
+        }
+        if (Authenticator.serviceInHeader(request).equals("s3")
+                && parts.hosts().names().match(request.headers().first("host")).bucket() != null) {
+            throw AdminException.denied("this request is signed for the service s3 and the host name of a bucket:"
+                    + " sign it for the service " + SIGNING_SERVICES.getFirst());
+        }
+    }
+
+    private static Answer run(AdminRequest request, AuditNotes audit, Ticket ticket)
+            throws BackupException, AdminException, RefusedException, RequestException {
+        audit.runs(request);
+        Object document = request.route().operation().run(request);
+        Answer answer = switch (document) {
+            case null -> new Answer(204, "", ByteBuffer.allocate(0));
+            case Download download -> beginDownload(download, request.caller(), ticket);
+            default -> Answer.json(200, document);
+        };
+        audit.succeeded(request, answer.status());
+        return answer;
+    }
+
+    private static Answer beginDownload(Download download, Caller caller, Ticket ticket) throws RequestException {
+        if (download.response().content() instanceof S3Response.Content.Stream(long _, S3Response.Body object)) {
+            try {
+                ticket.download(caller.identity());
+            } catch (RequestException e) {
+                object.close();
+                throw e;
+            }
+        }
+        return new Answer(download.response().status(), "", ByteBuffer.allocate(0), download);
+    }
+
+    private static String read(ObjectBody body, Caller caller, Ticket ticket)
+            throws AdminException, RequestException, IOException {
+        ticket.expectBody(caller.identity());
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
+            if (all.size() + piece.remaining() > MAX_BODY_BYTES) {
+                throw new AdminException(413, "BodyTooLarge", "a body has at most " + MAX_BODY_BYTES + " bytes");
+            }
+            ticket.received(caller.identity(), piece.remaining());
+            byte[] bytes = new byte[piece.remaining()];
+            piece.get(bytes);
+            all.write(bytes);
+        }
+        return all.toString(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,98 @@
+package io.coffer.gateway.api.admin;
+
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.core.audit.AuditEvent;
+import io.coffer.gateway.core.audit.AuditLog;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.sender.Identity;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** What the audit log is told of one request. Of a body it hears only the fields that the route marks as audited. Used by the request's thread. */
+final class AuditNotes {
+    /** People give a whole join token or a secret by mistake where these parameters want an id. */
+    private static final Set<String> IDS_OF_SECRETS = Set.of("token", "accessKey", "link", "signingKey");
+
+    /** The ids that Coffer makes are shorter than this, and its secrets are longer. */
+    private static final int LONGEST_ID = 32;
+
+    private static final int FIRST_SERVER_ERROR = 500;
+    private static final Pattern USER_INFO = Pattern.compile("//[^/\"]*@");
+
+    private final AuditLog log;
+    private final AuditEvent.Builder event;
+    private @Nullable Route route;
+    private @Nullable AdminRequest running;
+    private List<String> segments = List.of();
+
+    AuditNotes(AuditLog log, AuditEvent.Builder event) {
+        this.log = log;
+        this.event = event;
+    }
+
+    void routed(Route found, List<String> path) {
+        route = found;
+        segments = path;
+        event.operation(found.name());
+        if (!found.changes()) {
+            event.changesNothing();
+        }
+    }
+
+    void by(Identity sender) {
+        event.by(sender);
+    }
+
+    /** From now on a failure may leave a change behind. */
+    void runs(AdminRequest request) {
+        running = request;
+    }
+
+    void succeeded(AdminRequest request, int status) {
+        if (request.route().isAudited()) {
+            describe(request);
+            log.record(event.target(target()).succeeded(status));
+        }
+    }
+
+    private void describe(AdminRequest request) {
+        request.auditedValues()
+                .forEach((name, value) ->
+                        event.detail(name, USER_INFO.matcher(value).replaceAll("//")));
+    }
+
+    /** @param cause may know a reason for the operator that says more than the client is told */
+    void refused(AdminException refusal, Exception cause) {
+        event.target(withoutSecrets(target()));
+        if (running != null && running.route().changes() && refusal.status() >= FIRST_SERVER_ERROR) {
+            describe(running);
+        }
+        log.record(
+                cause instanceof RequestException told
+                        ? event.refused(told)
+                        : event.refused(
+                                refusal.status(),
+                                refusal.code(),
+                                withoutSecrets(String.valueOf(refusal.getMessage()))));
+    }
+
+    /** A path that is no route's could hold anything, so it is left out. */
+    private String target() {
+        return route == null ? "" : "/v1/" + String.join("/", segments);
+    }
+
+    private String withoutSecrets(String text) {
+        String cleaned = text;
+        for (String name : IDS_OF_SECRETS) {
+            int place = route == null ? -1 : route.pattern().indexOf('{' + name + '}');
+            if (place >= 0 && segments.get(place).length() > LONGEST_ID) {
+                cleaned = cleaned.replace(segments.get(place), "[hidden]");
+            }
+        }
+        return cleaned;
+    }
+}

@@ -1,0 +1,180 @@
+package io.coffer.gateway.api.admin.cluster;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.ExpiryRule;
+import io.coffer.common.backup.job.BackupHealth;
+import io.coffer.common.backup.job.BackupJob;
+import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.common.backup.job.BackupOrder;
+import io.coffer.common.backup.job.BackupSchedule;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.unit.Durations;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/** Backups of the metadata in the admin interface. It only takes orders: a metaserver carries them out. Thread-safe. */
+final class BackupOperations {
+    private final MetadataService metadata;
+    private final BackupJobs jobs;
+    private final InstantSource clock;
+
+    BackupOperations(AdminParts parts) {
+        this.metadata = parts.metadata();
+        this.jobs = parts.backups();
+        this.clock = parts.clock();
+    }
+
+    record ListedBackup(
+            String id,
+            @Meaning("Counts the attempts.") long job,
+            String location,
+
+            @Meaning("The metaserver that writes it; empty in a store of one process.")
+            String node,
+
+            @Meaning("RUNNING, DONE or FAILED.") String state,
+            String begun,
+            @Meaning("How many of totalBytes are done.") long bytes,
+            long totalBytes,
+            @Meaning("What the place did not have yet.") long newBytes,
+            String problem) {
+        static ListedBackup of(BackupJob job, ClusterMap map) {
+            BackupJob.Progress progress = job.progress();
+            return new ListedBackup(
+                    progress.backup(),
+                    job.number(),
+                    job.order().location(),
+                    map.groups().isEmpty() ? "" : ClusterJson.name(map, job.node()),
+                    (progress.hasEnded() ? progress.state() : BackupJob.State.RUNNING).name(),
+                    Times.text(job.begunMillis()),
+                    progress.bytes(),
+                    progress.totalBytes(),
+                    progress.newBytes(),
+                    progress.problem());
+        }
+    }
+
+    record ListedSchedule(
+            String location, String node, boolean encrypted, String every, int last, int days, String next) {
+        static ListedSchedule of(BackupSchedule schedule) {
+            BackupOrder order = schedule.order();
+            return new ListedSchedule(
+                    order.location(),
+                    order.node(),
+                    !order.key().isEmpty(),
+                    Durations.print(schedule.every()),
+                    schedule.keep().last(),
+                    schedule.keep().days(),
+                    Times.text(schedule.nextMillis()));
+        }
+    }
+
+    /** For the status, which is needed most when something is wrong: what can't be read is a problem in it, and no failure. */
+    BackupHealth health() {
+        try {
+            return jobs.health();
+        } catch (BackupException e) {
+            return new BackupHealth(0, false, String.valueOf(e.getMessage()));
+        }
+    }
+
+    ListedBackup create(AdminRequest request)
+            throws AdminException, RefusedException, RequestException, BackupException {
+        BackupOrder order = order(request, request.flag("takeOver"));
+        ClusterMap map = map();
+        BackupJob job = jobs.begin(order, writerOf(order, map))
+                .orElseThrow(() -> new AdminException(
+                        409, "BackupRunning", "another backup is under way: wait until it has ended"));
+        return ListedBackup.of(job, map);
+    }
+
+    /** The last backup that was begun, whether it has ended or not. */
+    ListedBackup get(AdminRequest request) throws AdminException, RefusedException, RequestException, BackupException {
+        return ListedBackup.of(
+                jobs.agenda()
+                        .job()
+                        .orElseThrow(() -> new AdminException(404, "NoSuchBackup", "no backup has been begun")),
+                map());
+    }
+
+    ListedSchedule getSchedule(AdminRequest request) throws AdminException, BackupException {
+        return ListedSchedule.of(jobs.agenda()
+                .schedule()
+                .orElseThrow(() -> new AdminException(404, "NoSuchSchedule", "no backups are scheduled")));
+    }
+
+    ListedSchedule putSchedule(AdminRequest request)
+            throws AdminException, RefusedException, RequestException, BackupException {
+        if (!request.optional("sessionToken").isEmpty()) {
+            throw AdminException.invalid("a schedule outlasts temporary keys: give permanent ones");
+        }
+        BackupOrder order = order(request, false);
+        BackupSchedule schedule;
+        try {
+            Duration every = BackupSchedule.parseInterval(request.required("every"));
+            ExpiryRule keep = new ExpiryRule(request.count("last"), request.count("days"));
+            schedule = new BackupSchedule(
+                    order, every, keep, Math.max(clock.millis(), jobs.health().lastMillis() + every.toMillis()));
+        } catch (IllegalArgumentException e) {
+            throw AdminException.invalid(String.valueOf(e.getMessage()));
+        }
+        writerOf(order, map());
+        jobs.schedule(Optional.of(schedule));
+        return ListedSchedule.of(schedule);
+    }
+
+    void deleteSchedule(AdminRequest request) throws BackupException {
+        jobs.schedule(Optional.empty());
+    }
+
+    private BackupOrder order(AdminRequest request, boolean takeOver) throws AdminException, RequestException {
+        String sessionToken = request.optional("sessionToken");
+        String authorities = request.optional("authorities");
+        // A metaserver of an earlier release would drop both when it rewrites the agenda.
+        if (!(sessionToken.isEmpty() && authorities.isEmpty()) && !metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+            throw new RequestException(
+                    RequestError.UPGRADE_UNFINISHED,
+                    "A backup with temporary keys or a certificate authority of its own waits for 'coffer admin upgrade finish'."
+                            + " Until then, do without AWS_SESSION_TOKEN, AWS_CA_BUNDLE and --ca-file.");
+        }
+        return new BackupOrder(
+                request.required("location"),
+                request.optional("key"),
+                takeOver,
+                request.optional("endpoint"),
+                request.optional("region"),
+                request.optional("accessKey"),
+                request.optional("secretKey"),
+                request.optional("node"),
+                sessionToken,
+                authorities);
+    }
+
+    private NodeId writerOf(BackupOrder order, ClusterMap map) throws AdminException, BackupException {
+        return jobs.agenda()
+                .writerOf(order, map)
+                .orElseThrow(() -> new AdminException(
+                        404,
+                        "NoSuchNode",
+                        order.node().isEmpty()
+                                ? "no metaserver is up"
+                                : "no metaserver called '" + order.node() + "' is up"));
+    }
+
+    private ClusterMap map() throws RefusedException, RequestException {
+        return metadata.ask(new ClusterQuery.GetClusterMap()).map();
+    }
+}

@@ -1,0 +1,185 @@
+package io.coffer.gateway.api.admin.cluster;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.MetadataGroup;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.cluster.JoinToken;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Times;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+
+/** The documents of the admin interface about nodes, disks and volumes, as {@code docs/operations/admin-api.md} describes them. */
+final class ClusterJson {
+    private ClusterJson() {}
+
+    record ListedNode(
+            String nodeId,
+            String name,
+            String role,
+            @Meaning("UP, DOWN or LOST.") String state,
+
+            @Meaning("Whether an operator wants it emptied.")
+            boolean draining,
+
+            String location,
+            String address) {
+        static ListedNode of(Node node) {
+            return new ListedNode(
+                    node.id().toString(),
+                    node.name(),
+                    roleName(node.role()),
+                    node.state().name(),
+                    node.draining(),
+                    node.location(),
+                    node.address());
+        }
+    }
+
+    record CreatedToken(@Meaning("It is never shown again.") String token, String id, String role, String expires) {
+        @Override
+        public String toString() {
+            return "CreatedToken[" + id + "]";
+        }
+    }
+
+    record ListedToken(
+            String id,
+            String role,
+            @Meaning("OPEN, USED or EXPIRED.") String state,
+            @Meaning("Who used it; empty while nobody has.") String nodeId,
+            String expires) {
+        static ListedToken of(JoinToken token, long nowMillis) {
+            NodeId user = token.node();
+            String state = user != null ? "USED" : token.expiresMillis() <= nowMillis ? "EXPIRED" : "OPEN";
+            return new ListedToken(
+                    token.id(),
+                    roleName(token.role()),
+                    state,
+                    user == null ? "" : user.toString(),
+                    Times.text(token.expiresMillis()));
+        }
+    }
+
+    record ListedGroup(
+            String groupId,
+            String kind,
+            @Meaning("The preferred one.") String leader,
+            List<String> members,
+
+            @Meaning("Members that aren't taken in yet or lack much of the log.")
+            List<String> behind) {
+        static ListedGroup of(ClusterMap map, MetadataGroup group) {
+            List<String> members = names(map, group.members());
+            return new ListedGroup(
+                    Integer.toString(group.id().value()),
+                    group.id().isSystem() ? "system" : "buckets",
+                    members.getFirst(),
+                    members,
+                    names(map, group.behind()));
+        }
+
+        private static List<String> names(ClusterMap map, List<NodeId> nodes) {
+            return nodes.stream().map(id -> name(map, id)).toList();
+        }
+    }
+
+    record ListedVolume(
+            String volumeId,
+            long epoch,
+            String policy,
+            String scheme,
+            String state,
+            @Meaning("Members that may miss chunks.") int behind,
+            List<VolumeMember> members) {
+        record VolumeMember(
+                String nodeId,
+                String node,
+                String diskId,
+
+                @Meaning("From when on it may miss chunks; empty when it has them all.")
+                String behindSince) {}
+
+        static ListedVolume of(ClusterMap map, Volume volume) {
+            return new ListedVolume(
+                    Long.toString(volume.id().value()),
+                    volume.epoch(),
+                    volume.policy(),
+                    volume.scheme().toString(),
+                    volume.state().name(),
+                    (int) volume.members().stream()
+                            .filter(member -> !member.isCurrent())
+                            .count(),
+                    volume.members().stream().map(member -> of(map, member)).toList());
+        }
+
+        private static VolumeMember of(ClusterMap map, Member member) {
+            return new VolumeMember(
+                    member.node().toString(),
+                    name(map, member.node()),
+                    member.disk().toString(),
+                    member.isCurrent()
+                            ? ""
+                            : Instant.ofEpochMilli(member.behindSinceMillis()).toString());
+        }
+    }
+
+    /** The state of the cluster. */
+    record Status(
+            @Meaning("The release of the process that answers.")
+            String version,
+
+            String clusterId,
+            boolean ready,
+
+            @Meaning("Why it can't serve; empty when it can.")
+            String notReady,
+
+            @Meaning("Redundancy of volumes and metadata groups; not WHOLE while stand-ins or damaged chunks wait.")
+            String redundancy,
+
+            long uptimeSeconds,
+            int nodes,
+            int nodesDown,
+            int healthyDisks,
+            int readOnlyDisks,
+            int failedDisks,
+            int volumes,
+            int openVolumes,
+            int degradedVolumes,
+
+            @Meaning("Those with more members in one failure domain than their rule allows.")
+            int crowdedVolumes,
+
+            @Meaning("Extents that are kept as copies until they can be coded.")
+            long standIns,
+
+            @Meaning("Of the disks that have not failed.") long totalBytes,
+            long freeBytes,
+
+            @Meaning("Of chunks that no metadata name, and that stay until an operator decides.")
+            long heldOrphanBytes,
+
+            @Meaning("When the last good backup was made.") String lastBackup,
+            @Meaning("Whether a scheduled backup is late.") boolean backupOverdue,
+            String backupProblem,
+
+            @Meaning("Says that an upgrade waits to be finished; empty if none does.")
+            String unfinishedUpgrade,
+
+            @Meaning("Those that aren't healthy, and why.") List<DiskOperations.ListedDisk> troubledDisks) {}
+
+    static String roleName(Node.Role role) {
+        return role.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** What to call a node, whether it is on the map or not. */
+    static String name(ClusterMap map, NodeId id) {
+        Node node = map.nodes().get(id);
+        return node == null ? id.toString() : node.label();
+    }
+}

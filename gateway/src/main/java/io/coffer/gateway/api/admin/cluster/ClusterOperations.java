@@ -1,0 +1,261 @@
+package io.coffer.gateway.api.admin.cluster;
+
+import io.coffer.common.backup.job.BackupHealth;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.GroupSize;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.MetadataGroup;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.Spread;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterIdReply;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.repair.StandInBacklog;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/** Nodes, disks, volumes and the cluster's state in the admin interface, one method for each line of its table. Thread-safe. */
+final class ClusterOperations {
+    private final AdminParts parts;
+    private final DiskOperations disks;
+    private final OrphanOperations orphans;
+    private final BackupOperations backups;
+    private final MetadataService metadata;
+    private final InstantSource clock;
+    private final long startedMillis;
+
+    ClusterOperations(AdminParts parts, DiskOperations disks, OrphanOperations orphans, BackupOperations backups) {
+        this.disks = disks;
+        this.backups = backups;
+        this.orphans = orphans;
+        this.parts = parts;
+        this.metadata = parts.metadata();
+        this.clock = parts.clock();
+        this.startedMillis = clock.millis();
+    }
+
+    // Nodes
+
+    Page<ClusterJson.ListedNode> listNodes(AdminRequest request) throws RefusedException, RequestException {
+        return sorted(map().nodes().values(), ClusterJson.ListedNode::of, node -> node.role() + " " + node.name());
+    }
+
+    /** What is on it moves to others; it takes no new volumes. */
+    void drainNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        metadata.tell(new NodeCommand.SetNodeDraining(node(request).id(), true));
+    }
+
+    void undrainNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        metadata.tell(new NodeCommand.SetNodeDraining(node(request).id(), false));
+    }
+
+    /** Ends the wait for a dataserver that is down: its volumes get other members now. It is up again with its next heartbeat. */
+    void giveUpNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        Node node = node(request);
+        if (node.role() != Node.Role.DATASERVER) {
+            throw AdminException.invalid(node.label() + " is no dataserver");
+        }
+        if (node.state() == Node.State.UP) {
+            throw new AdminException(
+                    409,
+                    "NodeIsUp",
+                    node.label() + " is up: drain it instead, or try again in a few seconds if it has just died");
+        }
+        metadata.tell(new NodeCommand.SetNodeState(node.id(), Node.State.LOST));
+    }
+
+    /** Of a node that nothing is on any more. */
+    void removeNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        metadata.tell(new NodeCommand.RemoveNode(node(request).id()));
+    }
+
+    private Node node(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        return node(map(), request.path("node"));
+    }
+
+    /** Finds a node by its name or id. */
+    static Node node(ClusterMap map, String named) throws AdminException {
+        return map.nodes().values().stream()
+                .filter(node ->
+                        node.name().equals(named) || node.id().toString().equals(named))
+                .findFirst()
+                .orElseThrow(() -> new AdminException(404, "NoSuchNode", "there is no node '" + named + "'"));
+    }
+
+    // Metaservers
+
+    Page<ClusterJson.ListedGroup> listGroups(AdminRequest request) throws RefusedException, RequestException {
+        ClusterMap map = map();
+        return Page.all(map.groups().values().stream()
+                .sorted(Comparator.comparing(MetadataGroup::id))
+                .map(group -> ClusterJson.ListedGroup.of(map, group))
+                .toList());
+    }
+
+    /** Gives a metaserver a member of every group; the groups take it in by themselves. */
+    void addMetaserver(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        NodeId added = metaserver(request).id();
+        for (MetadataGroup group : map().groups().values()) {
+            if (!group.members().contains(added)) {
+                List<NodeId> members = new ArrayList<>(group.members());
+                members.add(added);
+                metadata.tell(new NodeCommand.SetGroup(new MetadataGroup(group.id(), members)));
+            }
+        }
+    }
+
+    /**
+     * Takes a metaserver out of every group. With its last member a group would be lost, and one that has too few takes any metaserver in that
+     * is there: also the one that was just removed, unless it is being drained.
+     */
+    void removeMetaserver(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        Node node = metaserver(request);
+        NodeId removed = node.id();
+        boolean comesBack = node.state() == Node.State.UP && !node.draining();
+        ClusterMap map = map();
+        int size = GroupSize.wanted(map, List.of(parts.protections().configured()));
+        Collection<MetadataGroup> groups = map.groups().values();
+        for (MetadataGroup group : groups) {
+            if (group.members().equals(List.of(removed))) {
+                throw new AdminException(
+                        409,
+                        "InUse",
+                        "it is the only member of group " + group.id().value());
+            }
+            if (comesBack
+                    && group.members().contains(removed)
+                    && group.members().size() <= size) {
+                throw new AdminException(
+                        409,
+                        "InUse",
+                        "group %d has only %d members and would take it in again: add another metaserver first, or drain this one"
+                                .formatted(group.id().value(), group.members().size()));
+            }
+        }
+        for (MetadataGroup group : groups) {
+            if (group.members().contains(removed)) {
+                List<NodeId> members = new ArrayList<>(group.members());
+                members.remove(removed);
+                metadata.tell(new NodeCommand.SetGroup(new MetadataGroup(group.id(), members)));
+            }
+        }
+    }
+
+    private Node metaserver(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        Node node = node(request);
+        if (node.role() != Node.Role.METASERVER) {
+            throw AdminException.invalid(node.label() + " is no metaserver");
+        }
+        return node;
+    }
+
+    // Volumes
+
+    Page<ClusterJson.ListedVolume> listVolumes(AdminRequest request) throws RefusedException, RequestException {
+        ClusterMap map = map();
+        return Page.all(map.volumes().values().stream()
+                .sorted(Comparator.comparing(Volume::id))
+                .map(volume -> ClusterJson.ListedVolume.of(map, volume))
+                .toList());
+    }
+
+    private static <A, B> Page<B> sorted(Collection<A> values, Function<A, B> toJson, Function<B, String> order) {
+        return Page.all(
+                values.stream().map(toJson).sorted(Comparator.comparing(order)).toList());
+    }
+
+    // The whole
+
+    ClusterJson.Status status(AdminRequest request) throws RefusedException, RequestException {
+        ClusterMap map = map();
+        ClusterIdReply identity = metadata.ask(new ClusterQuery.GetClusterId());
+        ClusterId cluster = identity.cluster();
+        List<Disk> now = disks.now(map);
+        String notReady = parts.readiness().get().orElse("");
+        BackupHealth backup = backups.health();
+        Set<GroupId> silent = metadata.silent(map.groups().keySet());
+        StandInBacklog standIns = RepairOperations.standIns(metadata, map, silent);
+        Redundancy redundancy = Redundancy.of(
+                map,
+                () -> RepairOperations.outlook(parts, map, standIns),
+                silent,
+                parts.copied().getAsBoolean(),
+                GroupSize.wanted(map, List.of(parts.protections().configured())));
+        return new ClusterJson.Status(
+                parts.version(),
+                cluster == null ? "" : cluster.toString(),
+                notReady.isEmpty(),
+                notReady,
+                redundancy.name(),
+                (clock.millis() - startedMillis) / 1000,
+                map.nodes().size(),
+                count(map.nodes().values(), node -> node.state() != Node.State.UP),
+                count(now, disk -> disk.state() == Disk.State.HEALTHY),
+                count(now, disk -> disk.state() == Disk.State.READ_ONLY),
+                count(now, disk -> disk.state() == Disk.State.FAILED),
+                map.volumes().size(),
+                count(map.volumes().values(), volume -> volume.state() == Volume.State.OPEN),
+                count(map.volumes().values(), volume -> isDegraded(map, volume)),
+                Spread.crowdedVolumes(map),
+                standIns.waiting(),
+                sum(now, Disk::totalBytes),
+                sum(now, Disk::freeBytes),
+                orphans.held().bytes(),
+                backup.lastMillis() == 0 ? "" : Times.text(backup.lastMillis()),
+                backup.overdue(),
+                backup.problem(),
+                identity.unfinishedUpgrade().orElse(""),
+                disks.troubled(map));
+    }
+
+    /** Of disks that have failed nothing counts: what they had is no room for anybody. */
+    private static long sum(List<Disk> disks, ToLongFunction<Disk> bytes) {
+        return disks.stream()
+                .filter(disk -> disk.state() != Disk.State.FAILED)
+                .mapToLong(bytes)
+                .sum();
+    }
+
+    private static <T> int count(Collection<T> values, java.util.function.Predicate<T> which) {
+        return (int) values.stream().filter(which).count();
+    }
+
+    /** Whether a member is behind, or can't be reached. */
+    private static boolean isDegraded(ClusterMap map, Volume volume) {
+        for (Member member : volume.members()) {
+            Node node = map.nodes().get(member.node());
+            Disk disk = map.disks().get(member.disk());
+            if (!member.isCurrent()
+                    || node == null
+                    || node.state() != Node.State.UP
+                    || disk == null
+                    || disk.state() == Disk.State.FAILED) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private ClusterMap map() throws RefusedException, RequestException {
+        return metadata.ask(new ClusterQuery.GetClusterMap()).map();
+    }
+}

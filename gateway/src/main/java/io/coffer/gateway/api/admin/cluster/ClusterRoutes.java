@@ -1,0 +1,232 @@
+package io.coffer.gateway.api.admin.cluster;
+
+import static io.coffer.gateway.api.admin.route.Access.FULL;
+import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
+import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
+import static io.coffer.gateway.api.admin.route.Route.route;
+
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Route;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The routes for running the cluster. Two of its tasks are for FULL operators alone: a backup puts all metadata where its caller chooses,
+ * and a node that joins with a token gets the cluster's keys.
+ */
+public final class ClusterRoutes {
+    private ClusterRoutes() {}
+
+    public static List<Route> of(AdminParts parts) {
+        BackupOperations backups = new BackupOperations(parts);
+        OrphanOperations orphans = new OrphanOperations(parts.metadata());
+        DiskOperations disks = new DiskOperations(parts.metadata(), parts.disks());
+        ClusterOperations cluster = new ClusterOperations(parts, disks, orphans, backups);
+        return Stream.of(
+                        health(cluster, new RepairOperations(parts), new VerifyOperations(parts.verifier())),
+                        nodes(cluster),
+                        tokens(new TokenOperations(parts)),
+                        disks(disks, orphans),
+                        backups(backups),
+                        upgrades(new UpgradeOperations(parts.metadata(), parts.copied(), backups::health)))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Route> health(ClusterOperations cluster, RepairOperations repair, VerifyOperations verify) {
+        return List.of(
+                route("GetStatus", "GET status", READ_ONLY, "The state of the cluster.")
+                        .answers(ClusterJson.Status.class, cluster::status),
+                route("ListVolumes", "GET volumes", READ_ONLY, "The volumes and the disks that hold them.")
+                        .lists(ClusterJson.ListedVolume.class, cluster::listVolumes),
+                route("GetRepair", "GET repair", READ_ONLY, "How whole the volumes are, and how far repair is.")
+                        .answers(RepairJson.class, repair::status),
+                route(
+                                "Verify",
+                                "POST verify",
+                                OPERATIONS,
+                                "Reads stored objects and reports damage, one page for each call.")
+                        .changingNothing()
+                        .body(
+                                Field.name("bucket", "Only this bucket."),
+                                Field.text("prefix", "Only keys of that bucket that begin so."),
+                                Field.flag("quick", "Asks whether chunks are there, and does not read them."),
+                                Field.text("after", "The next of the page before."))
+                        .lenient()
+                        .answers(VerifyOperations.VerifiedPage.class, verify::verify));
+    }
+
+    private static List<Route> nodes(ClusterOperations cluster) {
+        return List.of(
+                route("ListNodes", "GET nodes", READ_ONLY, "The nodes.")
+                        .lists(ClusterJson.ListedNode.class, cluster::listNodes),
+                route(
+                                "DrainNode",
+                                "POST nodes/{node}/drain",
+                                OPERATIONS,
+                                "Moves what is on a node to others. It takes no new volumes.")
+                        .does(cluster::drainNode),
+                route("UndrainNode", "POST nodes/{node}/undrain", OPERATIONS, "Ends the draining of a node.")
+                        .does(cluster::undrainNode),
+                route(
+                                "GiveUpNode",
+                                "POST nodes/{node}/lost",
+                                OPERATIONS,
+                                "Counts a dataserver that is down as lost at once, until it is heard again. 409 NodeIsUp while it is up.")
+                        .does(cluster::giveUpNode),
+                route(
+                                "RemoveNode",
+                                "DELETE nodes/{node}",
+                                OPERATIONS,
+                                "Removes a node for good, and its process ends. 409 InUse while a volume or a metadata group has a member there.")
+                        .does(cluster::removeNode),
+                route("ListMetadataGroups", "GET metaservers", READ_ONLY, "The metadata groups and their members.")
+                        .lists(ClusterJson.ListedGroup.class, cluster::listGroups),
+                route(
+                                "AddMetaserver",
+                                "POST metaservers/{node}",
+                                OPERATIONS,
+                                "Makes a metaserver a member of every metadata group.")
+                        .does(cluster::addMetaserver),
+                route(
+                                "RemoveMetaserver",
+                                "DELETE metaservers/{node}",
+                                OPERATIONS,
+                                "Takes a metaserver out of every metadata group. 409 InUse when a group cannot do without it.")
+                        .does(cluster::removeMetaserver));
+    }
+
+    private static List<Route> tokens(TokenOperations tokens) {
+        return List.of(
+                route(
+                                "ListJoinTokens",
+                                "GET tokens",
+                                READ_ONLY,
+                                "The join tokens, without their secrets. Those that expired go when the next one is made.")
+                        .lists(ClusterJson.ListedToken.class, tokens::list),
+                route(
+                                "CreateJoinToken",
+                                "POST tokens",
+                                FULL,
+                                "Makes a token with which one node may join, and shows it this once. 409 OneProcess in a store of one process.")
+                        .body(
+                                Field.name("role", "gateway, metaserver or dataserver.")
+                                        .needed(),
+                                Field.name("ttl", "How long it is valid, from 1 min to 30 d. Default: 1 h."))
+                        .lenient()
+                        .answers(ClusterJson.CreatedToken.class, tokens::create),
+                route(
+                                "DeleteJoinToken",
+                                "DELETE tokens/{token}",
+                                OPERATIONS,
+                                "Withdraws a join token, which is named by its id.")
+                        .does(tokens::delete));
+    }
+
+    private static List<Route> disks(DiskOperations disks, OrphanOperations orphans) {
+        return List.of(
+                route("ListDisks", "GET disks", READ_ONLY, "The disks.")
+                        .lists(DiskOperations.ListedDisk.class, disks::list),
+                route(
+                                "ReplaceDisk",
+                                "POST disks/{disk}/replace",
+                                OPERATIONS,
+                                "Declares a disk lost for good, so that what is at its path may become a new one. 409 DiskInUse unless it has failed or its node is down.")
+                        .does(disks::replace),
+                route(
+                                "AdoptDisk",
+                                "POST disks/{disk}/adopt",
+                                OPERATIONS,
+                                "Gives a disk, with its data, to the dataserver at which it is mounted now. 409 InUse while its former node is using it.")
+                        .body(Field.name("node", "The name or id of that dataserver.")
+                                .needed())
+                        .does(disks::adopt),
+                route(
+                                "RemoveDisk",
+                                "DELETE disks/{disk}",
+                                OPERATIONS,
+                                "Forgets a disk. 409 InUse while a volume has a member there.")
+                        .does(disks::remove),
+                route(
+                                "ListOrphans",
+                                "GET orphans",
+                                READ_ONLY,
+                                "Chunks that no metadata name, and that stay until an operator decides.")
+                        .lists(OrphanOperations.ListedOrphans.class, orphans::list),
+                route(
+                                "DeleteOrphans",
+                                "DELETE orphans/{disk}",
+                                OPERATIONS,
+                                "Has the orphans of a disk deleted within seconds. 409 OlderThanMetadata for those that the metadata cannot know of.")
+                        .does(orphans::delete));
+    }
+
+    private static List<Route> backups(BackupOperations backups) {
+        Field[] order = {
+            Field.name("location", "An absolute path on the metaserver's host, or s3://BUCKET/PREFIX.")
+                    .needed(),
+            Field.text("endpoint", "Of the S3 store."),
+            Field.text("region", "Of the S3 store."),
+            Field.text("accessKey", "For the S3 store."),
+            Field.text("secretKey", "For the S3 store."),
+            Field.text("sessionToken", "Of temporary keys for the S3 store. A schedule refuses it."),
+            Field.text("authorities", "Certificates in PEM that are trusted for the S3 store, beside the usual ones."),
+            Field.text("key", "Encrypts the backup; in Base64."),
+            Field.name("node", "The metaserver that writes it.")
+        };
+        return List.of(
+                route("GetBackup", "GET backup", READ_ONLY, "The last backup that was begun.")
+                        .answers(BackupOperations.ListedBackup.class, backups::get),
+                route(
+                                "CreateBackup",
+                                "POST backup",
+                                FULL,
+                                "Begins a backup of the metadata. 409 BackupRunning while another is under way.")
+                        .body(order)
+                        .body(Field.flag(
+                                "takeOver", "Goes on with the backups of the store as it was before a restore."))
+                        .lenient()
+                        .answers(BackupOperations.ListedBackup.class, backups::create),
+                route(
+                                "GetBackupSchedule",
+                                "GET backup/schedule",
+                                READ_ONLY,
+                                "The schedule of backups. 404 NoSuchSchedule without one.")
+                        .answers(BackupOperations.ListedSchedule.class, backups::getSchedule),
+                route("PutBackupSchedule", "PUT backup/schedule", FULL, "Replaces the schedule of backups.")
+                        .body(order)
+                        .body(
+                                Field.name("every", "The time between two backups, such as 6h.")
+                                        .needed(),
+                                Field.count("last", "Keeps so many backups."),
+                                Field.count("days", "Keeps the backups of so many days."))
+                        .lenient()
+                        .answers(BackupOperations.ListedSchedule.class, backups::putSchedule),
+                route("DeleteBackupSchedule", "DELETE backup/schedule", FULL, "Ends the schedule of backups.")
+                        .does(backups::deleteSchedule));
+    }
+
+    private static List<Route> upgrades(UpgradeOperations upgrades) {
+        return List.of(
+                route(
+                                "GetUpgrade",
+                                "GET upgrade",
+                                READ_ONLY,
+                                "The version of the cluster, and the versions that its nodes know.")
+                        .answers(UpgradeOperations.UpgradeStatus.class, upgrades::status),
+                route(
+                                "CheckUpgrade",
+                                "GET upgrade/check",
+                                READ_ONLY,
+                                "What would stand in the way of a rolling upgrade.")
+                        .answers(UpgradeOperations.UpgradeCheck.class, upgrades::check),
+                route(
+                                "FinishUpgrade",
+                                "POST upgrade/finish",
+                                OPERATIONS,
+                                "Takes the cluster to the newest version, for good. 409 UpgradeUnfinished while a node is away or does not know it.")
+                        .body(Field.flag("ignoreAway", "Goes on without dataservers that are away."))
+                        .answers(UpgradeOperations.UpgradeStatus.class, upgrades::finish));
+    }
+}

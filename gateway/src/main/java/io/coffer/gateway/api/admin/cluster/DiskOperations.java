@@ -1,0 +1,198 @@
+package io.coffer.gateway.api.admin.cluster;
+
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Disks in the admin interface: which there are, why one isn't healthy, and what an operator says of them. Thread-safe. */
+final class DiskOperations {
+    private final MetadataService metadata;
+    private final Function<NodeId, Optional<List<DiskStatus>>> statuses;
+
+    /** @param statuses what a node says of its disks; empty if it doesn't answer */
+    DiskOperations(MetadataService metadata, Function<NodeId, Optional<List<DiskStatus>>> statuses) {
+        this.metadata = metadata;
+        this.statuses = statuses;
+    }
+
+    record ListedDisk(
+            String diskId,
+            String nodeId,
+            String node,
+            String path,
+            String state,
+
+            @Meaning("Why it isn't healthy; empty when it is.")
+            String reason,
+
+            long totalBytes,
+            long freeBytes) {}
+
+    Page<ListedDisk> list(AdminRequest request) throws RefusedException, RequestException {
+        return Page.all(listed(map(), false));
+    }
+
+    /** Those that aren't healthy. */
+    List<ListedDisk> troubled(ClusterMap map) {
+        return listed(map, true);
+    }
+
+    /**
+     * The disks as they are now. The map says that, but in a store of one process, where the disk that is full may be that of the metadata too: then they
+     * have no room for the news, and the process is asked itself.
+     */
+    List<Disk> now(ClusterMap map) {
+        List<Disk> known = List.copyOf(map.disks().values());
+        if (map.nodes().size() != 1) {
+            return known;
+        }
+        Map<DiskId, DiskStatus> told = new HashMap<>();
+        ask(map, map.nodes().keySet().iterator().next())
+                .ifPresent(disks -> disks.forEach(status -> told.put(status.disk(), status)));
+        return known.stream()
+                .map(disk -> {
+                    DiskStatus status = told.get(disk.id());
+                    return status == null
+                            ? disk
+                            : new Disk(
+                                    disk.id(),
+                                    disk.node(),
+                                    disk.path(),
+                                    status.state(),
+                                    status.totalBytes(),
+                                    status.freeBytes());
+                })
+                .toList();
+    }
+
+    private List<ListedDisk> listed(ClusterMap map, boolean troubledOnly) {
+        Map<NodeId, Optional<List<DiskStatus>>> told = new HashMap<>();
+        return now(map).stream()
+                .filter(disk -> !troubledOnly || disk.state() != Disk.State.HEALTHY)
+                .sorted(Comparator.comparing((Disk disk) -> ClusterJson.name(map, disk.node()))
+                        .thenComparing(Disk::path)
+                        .thenComparing(disk -> disk.id().value()))
+                .map(disk -> new ListedDisk(
+                        disk.id().toString(),
+                        disk.node().toString(),
+                        ClusterJson.name(map, disk.node()),
+                        disk.path(),
+                        disk.state().name(),
+                        disk.state() == Disk.State.HEALTHY
+                                ? ""
+                                : reason(disk, told.computeIfAbsent(disk.node(), node -> ask(map, node))),
+                        disk.totalBytes(),
+                        disk.freeBytes()))
+                .toList();
+    }
+
+    private Optional<List<DiskStatus>> ask(ClusterMap map, NodeId id) {
+        Node node = map.nodes().get(id);
+        return node == null || node.state() != Node.State.UP ? Optional.empty() : statuses.apply(id);
+    }
+
+    private static String reason(Disk disk, Optional<List<DiskStatus>> told) {
+        if (disk.path().isEmpty()) {
+            return "called lost by an operator; goes when no volume uses it any more";
+        }
+        if (disk.isPlaceholder()) {
+            return "keeps an empty path from becoming a disk after an adoption; call it lost to allow that";
+        }
+        if (told.isEmpty()) {
+            return "its node doesn't answer";
+        }
+        for (DiskStatus status : told.get()) {
+            if (status.disk().equals(disk.id())) {
+                return status.reason();
+            }
+            if (status.path().equals(disk.path())) {
+                return "replaced by disk " + status.disk();
+            }
+        }
+        return "not at its path: not mounted, hanging, or it couldn't be opened; see the log of its node";
+    }
+
+    /**
+     * An operator's word that a disk is lost for good: what is at its path now may become a new one. The disk loses its path on the map, by
+     * which its node knows that.
+     */
+    void replace(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        ClusterMap map = map();
+        Disk lost = disk(map, request);
+        if (!mayBeLost(map, lost)) {
+            throw new AdminException(
+                    409,
+                    "DiskInUse",
+                    "disk " + lost.id() + " is " + lost.state()
+                            + ": only one that has FAILED, or whose node is down, can be called lost");
+        }
+        for (Disk disk : map.disks().values()) {
+            boolean isThere = disk.node().equals(lost.node()) && disk.path().equals(lost.path());
+            if (disk.equals(lost) || isThere && disk.state() == Disk.State.FAILED) {
+                Disk given =
+                        new Disk(disk.id(), disk.node(), "", Disk.State.FAILED, disk.totalBytes(), disk.freeBytes());
+                // At sequence 0 it has nothing that anybody relies on, should it come back.
+                metadata.tell(new NodeCommand.RegisterDisk(given, 0));
+            }
+        }
+    }
+
+    /** Not of a disk that its node has now. A dataserver without any disk doesn't run, so nobody has said that this one failed. */
+    private static boolean mayBeLost(ClusterMap map, Disk disk) {
+        return !disk.isInUse(map.nodes().get(disk.node()));
+    }
+
+    /** Gives a disk to the dataserver at which it is mounted now. */
+    void adopt(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        ClusterMap map = map();
+        DiskId disk = disk(map, request).id();
+        String named = request.required("node");
+        // Before the node is looked up: a dataserver that could adopt nothing is not on the map yet.
+        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+            throw new AdminException(
+                    409,
+                    "UpgradeUnfinished",
+                    "adoption needs version " + KnownVersions.DISK_FAULTS + " of the cluster: run "
+                            + UpgradeOperations.FINISH_WITHOUT_AWAY + ", then start the new dataserver again");
+        }
+        NodeId node = ClusterOperations.node(map, named).id();
+        metadata.tell(new NodeCommand.ReassignDisk(disk, node));
+    }
+
+    /** Of a disk that is lost for good and that no volume uses any more. */
+    void remove(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        DiskId id = disk(map(), request).id();
+        metadata.tell(new NodeCommand.RemoveDisk(id));
+    }
+
+    private static Disk disk(ClusterMap map, AdminRequest request) throws AdminException {
+        String named = request.path("disk");
+        return map.disks().values().stream()
+                .filter(disk -> disk.id().toString().equals(named))
+                .findFirst()
+                .orElseThrow(() -> new AdminException(404, "NoSuchDisk", "there is no disk '" + named + "'"));
+    }
+
+    private ClusterMap map() throws RefusedException, RequestException {
+        return metadata.ask(new ClusterQuery.GetClusterMap()).map();
+    }
+}

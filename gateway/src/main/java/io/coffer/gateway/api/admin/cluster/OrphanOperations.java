@@ -1,0 +1,100 @@
+package io.coffer.gateway.api.admin.cluster;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.cluster.HeldOrphans.Reason;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.util.Comparator;
+import java.util.List;
+
+/** Orphaned chunks that wait for an operator's word, in the admin interface. Thread-safe. */
+final class OrphanOperations {
+    private final MetadataService metadata;
+
+    OrphanOperations(MetadataService metadata) {
+        this.metadata = metadata;
+    }
+
+    record ListedOrphans(
+            String diskId,
+            String node,
+            String path,
+            @Meaning("MANY, RESTORED or OLDER.") String reason,
+
+            @Meaning("HELD, or ALLOWED from an operator's word until they are deleted, within seconds.")
+            String state,
+
+            long chunks,
+            long bytes) {
+        static ListedOrphans of(ClusterMap map, HeldOrphans.Item item) {
+            Disk disk = map.disks().get(item.disk());
+            return new ListedOrphans(
+                    item.disk().toString(),
+                    disk == null ? "" : ClusterJson.name(map, disk.node()),
+                    disk == null ? "" : disk.path(),
+                    item.reason().name(),
+                    item.allowed() ? "ALLOWED" : "HELD",
+                    item.chunks(),
+                    item.bytes());
+        }
+    }
+
+    private record Kept(long revision, HeldOrphans held) {}
+
+    private Kept kept() throws RefusedException, RequestException {
+        try {
+            DocumentReply document = metadata.ask(new ClusterQuery.GetDocument(HeldOrphans.NAME));
+            return new Kept(document.revision(), HeldOrphans.decode(document.value()));
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
+                return new Kept(0, HeldOrphans.NONE);
+            }
+            throw e;
+        }
+    }
+
+    HeldOrphans held() throws RefusedException, RequestException {
+        return kept().held();
+    }
+
+    Page<ListedOrphans> list(AdminRequest request) throws RefusedException, RequestException {
+        ClusterMap map = metadata.ask(new ClusterQuery.GetClusterMap()).map();
+        return Page.all(held().items().stream()
+                .map(item -> ListedOrphans.of(map, item))
+                .sorted(Comparator.comparing(ListedOrphans::node).thenComparing(ListedOrphans::path))
+                .toList());
+    }
+
+    /** An operator's word: what was held on a disk may be deleted, once. */
+    void delete(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        String named = request.path("disk");
+        Kept kept = kept();
+        List<HeldOrphans.Item> items = kept.held().items().stream()
+                .filter(item -> item.disk().toString().equals(named))
+                .toList();
+        if (items.isEmpty()) {
+            throw new AdminException(404, "NoSuchOrphans", "nothing is held on a disk '" + named + "'");
+        }
+        if (items.stream().allMatch(item -> item.reason() == Reason.OLDER)) {
+            throw new AdminException(
+                    409,
+                    "OlderThanMetadata",
+                    "these chunks are older than the metadata, which can't know of them: see docs/operations/recover.md");
+        }
+        metadata.tell(new ClusterCommand.SetDocument(
+                HeldOrphans.NAME,
+                kept.revision(),
+                kept.held().allow(items.getFirst().disk()).encode()));
+    }
+}

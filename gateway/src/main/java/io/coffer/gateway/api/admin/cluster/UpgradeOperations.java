@@ -1,0 +1,184 @@
+package io.coffer.gateway.api.admin.cluster;
+
+import io.coffer.common.backup.job.BackupHealth;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.GroupSize;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.MetadataGroup;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.RepairStatus;
+import io.coffer.common.cluster.VersionObstacles;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterIdReply;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Upgrades in the admin interface: what would stand in the way of one, how far it is, and its end. Thread-safe. */
+final class UpgradeOperations {
+    static final String FINISH_WITHOUT_AWAY = "'coffer admin upgrade finish --ignore-away'";
+
+    private final MetadataService metadata;
+    private final BooleanSupplier copied;
+    private final Supplier<BackupHealth> backups;
+
+    /** @param copied whether every directory of a store of one process has a copy of the metadata */
+    UpgradeOperations(MetadataService metadata, BooleanSupplier copied, Supplier<BackupHealth> backups) {
+        this.metadata = metadata;
+        this.copied = copied;
+        this.backups = backups;
+    }
+
+    record UpgradeStatus(
+            @Meaning("Of the cluster.") int version,
+
+            @Meaning("The newest version that any node knows.")
+            int newest,
+
+            @Meaning("Whether the cluster has the newest version.")
+            boolean finished,
+
+            @Meaning("What keeps the cluster from the newest.")
+            List<String> waitsFor,
+
+            List<UpgradedNode> nodes) {}
+
+    record UpgradedNode(
+            String node,
+            String role,
+            String state,
+
+            @Meaning("The versions, such as 1 to 2; empty from one that wasn't heard.")
+            String knows) {}
+
+    /** Obstacles and warnings are a sentence each. Warnings leave the cluster ready. */
+    record UpgradeCheck(
+            boolean ready,
+
+            @Meaning("A sentence for each thing that would stand in the way.")
+            List<String> obstacles,
+
+            @Meaning("They leave the cluster ready.") List<String> warnings) {}
+
+    UpgradeStatus status(AdminRequest request) throws RefusedException, RequestException {
+        return status();
+    }
+
+    private UpgradeStatus status() throws RefusedException, RequestException {
+        return status(map(), metadata.ask(new ClusterQuery.GetClusterId()));
+    }
+
+    private static UpgradeStatus status(ClusterMap map, ClusterIdReply cluster) {
+        int newest = cluster.nodes().entrySet().stream()
+                .filter(node -> map.nodes().containsKey(node.getKey()))
+                .mapToInt(node -> node.getValue().newest())
+                .reduce(cluster.version(), Math::max);
+        boolean finished = newest == cluster.version() && !cluster.nodes().isEmpty();
+        return new UpgradeStatus(
+                cluster.version(),
+                newest,
+                finished,
+                finished ? List.of() : VersionObstacles.of(map, cluster.nodes(), newest),
+                map.nodes().values().stream()
+                        .sorted(Comparator.comparing(Node::role).thenComparing(Node::label))
+                        .map(node -> new UpgradedNode(
+                                node.label(),
+                                ClusterJson.roleName(node.role()),
+                                node.state().name(),
+                                knows(cluster.nodes(), node)))
+                        .toList());
+    }
+
+    private static String knows(Map<NodeId, KnownVersions> nodes, Node node) {
+        KnownVersions known = nodes.get(node.id());
+        return known == null ? "" : known.toString();
+    }
+
+    /** Takes the cluster to the newest version that its nodes know, for good. */
+    UpgradeStatus finish(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        boolean ignoreAway = request.flag("ignoreAway");
+        ClusterMap map = map();
+        ClusterIdReply cluster = metadata.ask(new ClusterQuery.GetClusterId());
+        UpgradeStatus before = status(map, cluster);
+        if (before.finished()) {
+            return before;
+        }
+        List<String> firm = VersionObstacles.ignoringAwayDataservers(map, cluster.nodes(), before.newest());
+        List<String> obstacles = ignoreAway ? firm : before.waitsFor();
+        if (!obstacles.isEmpty()) {
+            String remedy = obstacles.equals(firm)
+                    ? ""
+                    : ". To go on without dataservers that are away, and keep their disks, run " + FINISH_WITHOUT_AWAY;
+            throw new AdminException(
+                    409,
+                    "UpgradeUnfinished",
+                    "the cluster stays at version " + before.version() + ": " + String.join(", ", obstacles) + remedy);
+        }
+        // The leader looks once more: only it knows who was heard until now.
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(before.newest()));
+        return status();
+    }
+
+    /** What a rolling upgrade that began now would meet. */
+    UpgradeCheck check(AdminRequest request) throws RefusedException, RequestException {
+        ClusterMap map = map();
+        List<String> obstacles = new ArrayList<>();
+        for (Node node : map.nodes().values()) {
+            if (node.state() != Node.State.UP) {
+                obstacles.add("%s %s is away: bring it back, or remove it from the cluster"
+                        .formatted(ClusterJson.roleName(node.role()), node.label()));
+            }
+        }
+        if (map.nodes().size() > 1) {
+            map.groups().values().stream()
+                    .sorted(Comparator.comparing(MetadataGroup::id))
+                    .forEach(group -> checkMembers(map, group, obstacles));
+        } else if (!copied.getAsBoolean()) {
+            obstacles.add("not every directory has a copy of the metadata yet");
+        }
+        for (GroupId silent : metadata.silent(map.groups().keySet())) {
+            obstacles.add("metadata group " + silent.value() + " doesn't answer");
+        }
+        RepairStatus volumes = RepairStatus.of(map);
+        if (!volumes.isWhole()) {
+            obstacles.add("%d of %d volumes lack copies: wait until they are repaired"
+                    .formatted(volumes.volumes() - volumes.healthy(), volumes.volumes()));
+        }
+        BackupHealth backup = backups.get();
+        List<String> warnings = new ArrayList<>();
+        if (backup.overdue()) {
+            obstacles.add("make a backup first: " + backup.problem());
+        } else if (backup.lastMillis() == 0) {
+            warnings.add("there is no backup of the metadata: 'coffer admin backup create' makes one");
+        }
+        return new UpgradeCheck(obstacles.isEmpty(), obstacles, warnings);
+    }
+
+    private static void checkMembers(ClusterMap map, MetadataGroup group, List<String> obstacles) {
+        int members = group.members().size();
+        if (members < GroupSize.FOR_ONE_LOSS) {
+            obstacles.add("metadata group %d has %s: it doesn't answer while one restarts"
+                    .formatted(group.id().value(), members == 1 ? "1 member" : members + " members"));
+        }
+        for (NodeId behind : group.behind()) {
+            obstacles.add("metadata group %d: %s lacks entries, wait until it has them"
+                    .formatted(group.id().value(), ClusterJson.name(map, behind)));
+        }
+    }
+
+    private ClusterMap map() throws RefusedException, RequestException {
+        return metadata.ask(new ClusterQuery.GetClusterMap()).map();
+    }
+}

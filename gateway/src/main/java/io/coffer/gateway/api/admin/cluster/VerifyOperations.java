@@ -1,0 +1,150 @@
+package io.coffer.gateway.api.admin.cluster;
+
+import io.coffer.common.id.VersionId;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.VersionIds;
+import io.coffer.gateway.feature.verify.Cursor;
+import io.coffer.gateway.feature.verify.Damage;
+import io.coffer.gateway.feature.verify.ExtentHealth;
+import io.coffer.gateway.feature.verify.Report;
+import io.coffer.gateway.feature.verify.Scope;
+import io.coffer.gateway.feature.verify.Subject;
+import io.coffer.gateway.feature.verify.Verdict;
+import io.coffer.gateway.feature.verify.Verifier;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Verification in the admin interface: each call answers one page, and a token with which the next call goes on. Thread-safe. */
+final class VerifyOperations {
+    private static final int MAX_PREFIX_BYTES = 1024;
+
+    private final Verifier verifier;
+
+    VerifyOperations(Verifier verifier) {
+        this.verifier = verifier;
+    }
+
+    record VerifiedPage(
+            Map<String, Long> counts,
+            List<ListedObject> objects,
+            List<Report.DiskFinding> disks,
+
+            @Meaning("The bucket or disk at which the next page begins, for people.")
+            String at,
+
+            @Meaning("Empty after the last page.") String next) {}
+
+    /** A version or part that is not whole. */
+    record ListedObject(
+            Verdict verdict,
+            String bucket,
+            String key,
+            @Meaning("Empty for a part.") String versionId,
+            @Meaning("Empty for a version.") String uploadId,
+            int partNumber,
+            long size,
+            long affectedRuns,
+            long affectedBytes,
+
+            @Meaning("Of the worst extent's bytes in the object.")
+            long offset,
+
+            ExtentHealth worstExtent) {
+        static ListedObject of(Report.Affected affected) {
+            Subject subject = affected.subject();
+            Damage damage = affected.damage();
+            VersionId version = subject.version();
+            return new ListedObject(
+                    damage.worst().verdict(),
+                    affected.bucket(),
+                    subject.key(),
+                    version == null ? "" : VersionIds.text(version, subject.nullVersion()),
+                    Objects.toString(subject.upload(), ""),
+                    subject.part(),
+                    subject.size(),
+                    damage.runs(),
+                    damage.bytes(),
+                    damage.offset(),
+                    damage.worst());
+        }
+    }
+
+    VerifiedPage verify(AdminRequest request) throws AdminException, RequestException {
+        Verifier.Page page = verifier.page(cursor(request));
+        Report report = page.report();
+        Map<String, Long> counts = new LinkedHashMap<>();
+        for (Report.Count count : Report.Count.values()) {
+            counts.put(name(count), report.count(count));
+        }
+        Cursor next = page.next();
+        return new VerifiedPage(
+                counts,
+                report.affected().stream().map(ListedObject::of).toList(),
+                report.disks(),
+                next == null ? "" : place(next),
+                next == null
+                        ? ""
+                        : Base64.getUrlEncoder()
+                                .encodeToString(JsonMapper.shared().writeValueAsBytes(next)));
+    }
+
+    private Cursor cursor(AdminRequest request) throws AdminException, RequestException {
+        Scope scope = new Scope(request.optional("bucket"), request.optional("prefix"), request.flag("quick"));
+        if (scope.bucket().isEmpty() && !scope.prefix().isEmpty()) {
+            throw AdminException.invalid("'prefix' needs a 'bucket'");
+        }
+        if (scope.prefix().getBytes(StandardCharsets.UTF_8).length > MAX_PREFIX_BYTES) {
+            throw AdminException.invalid("'prefix' has more than " + MAX_PREFIX_BYTES + " bytes, which no key has");
+        }
+        String token = request.optional("after");
+        if (token.isEmpty()) {
+            return begin(scope);
+        }
+        try {
+            Cursor cursor = JsonMapper.shared().readValue(Base64.getUrlDecoder().decode(token), Cursor.class);
+            if (cursor != null && cursor.scope().equals(scope)) {
+                return cursor;
+            }
+        } catch (IllegalArgumentException | JacksonException e) {
+            // Said below.
+        }
+        throw AdminException.invalid("'after' is not the 'next' of a page with the same bucket, prefix and mode");
+    }
+
+    private Cursor begin(Scope scope) throws AdminException, RequestException {
+        try {
+            return verifier.begin(scope);
+        } catch (RequestException e) {
+            if (e.error() == RequestError.NO_SUCH_BUCKET) {
+                throw new AdminException(404, "NoSuchBucket", "there is no bucket '" + scope.bucket() + "'");
+            }
+            throw e;
+        }
+    }
+
+    private static String place(Cursor cursor) {
+        Cursor.InBucket inBucket = cursor.inBucket();
+        return inBucket != null
+                ? "bucket " + inBucket.name()
+                : "disk " + Objects.requireNonNull(cursor.onDisk()).disk();
+    }
+
+    /** {@code READ_BYTES} becomes {@code readBytes}. */
+    private static String name(Report.Count count) {
+        return Pattern.compile("_(.)")
+                .matcher(count.name().toLowerCase(Locale.ROOT))
+                .replaceAll(letter -> letter.group(1).toUpperCase(Locale.ROOT));
+    }
+}

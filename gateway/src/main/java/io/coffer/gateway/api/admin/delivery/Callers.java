@@ -1,0 +1,242 @@
+package io.coffer.gateway.api.admin.delivery;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.encryption.MasterKey;
+import io.coffer.common.metadata.identity.OperatorRole;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.gateway.access.auth.FolderAccess;
+import io.coffer.gateway.access.encryption.ObjectEncryption;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.AccessQuestion;
+import io.coffer.gateway.access.request.Authentication;
+import io.coffer.gateway.access.request.Permit;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.access.settings.Holder;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.NamedBuckets;
+import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.Scope;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Peer;
+import io.coffer.gateway.core.policy.Evaluator;
+import io.coffer.gateway.core.policy.IpRange;
+import io.coffer.gateway.core.policy.Occasion;
+import io.coffer.gateway.core.policy.Resource;
+import io.coffer.gateway.core.policy.Verdict;
+import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.feature.delivery.link.Pass;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a caller may do with a bucket. Operators and the administrators of its tenant manage it by their role. To read objects, or to let
+ * others read them, takes S3's permission; only a full operator does without. Thread-safe.
+ */
+final class Callers {
+    private static final String READ = "s3:GetObject";
+
+    private final AdminParts parts;
+    private final Reach reach;
+    private final NamedBuckets buckets;
+    private final AccessCheck access;
+    private final FolderAccess folders;
+
+    Callers(AdminParts parts, Reach reach) {
+        this.parts = parts;
+        this.reach = reach;
+        this.buckets = new NamedBuckets(parts, reach);
+        this.access = parts.delivery().access();
+        this.folders = new FolderAccess(access, parts.resources());
+    }
+
+    /** The caller of a request, at the bucket that its path names. NoSuchBucket. */
+    Call of(AdminRequest request) throws RequestException {
+        return at(request, buckets.visible(request));
+    }
+
+    /** The same for a caller who wants one object, which another tenant may have shared with it. */
+    Call ofReader(AdminRequest request, String key, @Nullable String versionId) throws RequestException {
+        Call call = at(request, buckets.any(request));
+        if (NamedBuckets.isHidden(request, call.bucket()) && call.reads(key, versionId) == null) {
+            throw NamedBuckets.missing(request);
+        }
+        return call;
+    }
+
+    private Call at(AdminRequest request, Bucket bucket) throws RequestException {
+        return new Call(
+                request,
+                bucket,
+                parts.profiles().show(new Holder.OfBucket(bucket)).switches());
+    }
+
+    /** One caller at one bucket. */
+    final class Call {
+        private final AdminRequest request;
+        private final Request signed;
+        private final Bucket bucket;
+        private final Switches switches;
+
+        private Call(AdminRequest request, Bucket bucket, Switches switches) {
+            this.request = request;
+            this.signed = request.signed().with(switches);
+            this.bucket = bucket;
+            this.switches = switches;
+        }
+
+        Bucket bucket() {
+            return bucket;
+        }
+
+        Switches switches() {
+            return switches;
+        }
+
+        /** The name under which the caller's links and keys are listed. */
+        String arn() {
+            return request.caller().identity().principal().arn();
+        }
+
+        boolean isOfOwner() {
+            return request.caller().account().id().equals(bucket.owner());
+        }
+
+        boolean isFullOperator() {
+            return request.scope() == Scope.CLUSTER && request.caller().operator() == OperatorRole.FULL;
+        }
+
+        /** Whether the caller's role covers the route, or its policies allow the action on a bucket of its own account. */
+        boolean manages(String action) throws RequestException {
+            if (request.scope() != Scope.ACCOUNT
+                    && reach.owner(request, bucket.owner()).isPresent()) {
+                return true;
+            }
+            Target target = new Target.BucketTarget(bucket.name());
+            return isOfOwner() && access.ask(new AccessQuestion(signed, Set.of(action), target, bucket, null)) != null;
+        }
+
+        /** AccessDenied unless the caller {@link #manages} the bucket with the action of the route. */
+        Call managing() throws AdminException, RequestException {
+            String action = request.route().access().action();
+            if (!manages(action)) {
+                throw lacking(action + " on the bucket");
+            }
+            return this;
+        }
+
+        /** Which version of an object the caller may read; null if none. */
+        @Nullable
+        Permit reads(String key, @Nullable String versionId) throws RequestException {
+            if (isFullOperator() && !isOfOwner()) {
+                return isDenied(key) ? null : Permit.ANY;
+            }
+            return access.ask(new AccessQuestion(
+                    signed, Set.of(READ), new Target.ObjectTarget(bucket.name(), key), bucket, versionId));
+        }
+
+        /** Whether the caller may read all that is or will be under a prefix. */
+        boolean readsAll(String prefix) throws RequestException {
+            if (isOfOwner()) {
+                return folders.mayReadAll(signed, bucket, prefix);
+            }
+            if (!isFullOperator()) {
+                return false;
+            }
+            for (String key : folders.samples(signed, bucket, prefix)) {
+                if (isDenied(key)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        /**
+         * Whether the caller would still be let in where and when a link works, whatever object has the key by then. A caller who may open
+         * the bucket to everybody is not held to that.
+         */
+        boolean couldUse(Pass pass) throws RequestException {
+            if (isFullOperator() || manages(DeliveryRoutes.MANAGE)) {
+                return true;
+            }
+            Authentication who = new Authentication(signed.identity(), signed.payload(), signed.headers());
+            List<Occasion> occasions = Occasion.samples(
+                    signed.identity().rights(),
+                    parts.resources().policy(bucket),
+                    IpRange.parse(pass.address()).orElse(null),
+                    signed.nowMillis(),
+                    pass.expiresMillis() - 1);
+            for (Occasion occasion : occasions) {
+                Peer peer = new Peer(
+                        new InetSocketAddress(occasion.address(), 0),
+                        signed.peer().tls());
+                Request use = signed.authenticated(signed.id(), who, peer, occasion.millis())
+                        .with(switches);
+                if (!(pass.folder()
+                        ? folders.mayReadAll(use, bucket, pass.path())
+                        : folders.mayReadWhateverIsAt(use, bucket, pass.path()))) {
+                    return false;
+                }
+            }
+            return !occasions.isEmpty();
+        }
+
+        /** What an operator's own policies deny is denied in every account. */
+        private boolean isDenied(String key) {
+            Identity.Signed who = request.caller().identity();
+            String arn = Resource.InS3.of(bucket, key, who.account().tenant()).arn();
+            return Evaluator.evaluate(
+                                    who.principal(),
+                                    who.rights(),
+                                    READ,
+                                    arn,
+                                    request.caller().facts())
+                            .outcome()
+                    == Verdict.Outcome.EXPLICIT_DENY;
+        }
+
+        boolean mayKnowWhatIsMissing(String key) throws RequestException {
+            return isFullOperator()
+                    || access.mayKnowWhatIsMissing(new AccessQuestion(
+                            signed, Set.of(READ), new Target.ObjectTarget(bucket.name(), key), bucket, null));
+        }
+
+        /** AccessDenied if the version is under SSE-KMS with a key that the caller may not decrypt with. */
+        void requireKeyOf(ObjectVersion version) throws RequestException {
+            Encryption encryption = version.attributes().encryption();
+            if (encryption != null && encryption.method() == Encryption.Method.MANAGED_KEY && !isFullOperator()) {
+                ObjectEncryption.requireDecrypt(signed, parts.keys().kept(encryption.key()));
+            }
+        }
+
+        /** Whether the caller may decrypt with every key that objects of the bucket can be under. */
+        boolean decryptsAll() throws RequestException {
+            for (MasterKey key :
+                    isFullOperator() ? List.<MasterKey>of() : parts.keys().keys()) {
+                if (key.serves(bucket.owner()) && !decrypts(key)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        private boolean decrypts(MasterKey key) {
+            try {
+                ObjectEncryption.requireDecrypt(signed, key);
+                return true;
+            } catch (RequestException e) {
+                return false;
+            }
+        }
+    }
+
+    static AdminException lacking(String permission) {
+        return AdminException.denied("this takes " + permission + ", which this key is not allowed");
+    }
+}

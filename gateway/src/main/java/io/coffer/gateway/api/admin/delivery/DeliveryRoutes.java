@@ -1,0 +1,128 @@
+package io.coffer.gateway.api.admin.delivery;
+
+import static io.coffer.gateway.api.admin.route.Access.FULL;
+import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
+import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
+import static io.coffer.gateway.api.admin.route.Route.route;
+
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.Route;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The routes for delivery. To open a bucket there is as much as to give it a policy, so it takes the same permission. */
+public final class DeliveryRoutes {
+    private static final String SEE = "s3:GetBucketPolicy";
+    static final String MANAGE = "s3:PutBucketPolicy";
+    private static final String READ = "s3:GetObject";
+
+    private DeliveryRoutes() {}
+
+    public static List<Route> of(AdminParts parts, Reach reach) {
+        Callers callers = new Callers(parts, reach);
+        HostOperations hosts = new HostOperations(parts, callers);
+        LinkBooks books = new LinkBooks(parts);
+        return Stream.of(
+                        host(hosts, new Downloads(parts, callers)),
+                        links(new LinkOperations(parts, callers, hosts, books)),
+                        keys(new SigningKeyOperations(parts, callers, books)))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Route> host(HostOperations hosts, Downloads downloads) {
+        Field key = Field.name("key", "Of the object.").needed();
+        return List.of(
+                route(
+                                "GetDelivery",
+                                "GET buckets/{bucket}/delivery",
+                                READ_ONLY.orOwn(SEE),
+                                "To whom the bucket's delivery host is open, and its address.")
+                        .answers(HostOperations.Delivery.class, hosts::show),
+                route(
+                                "PutDeliveryPolicy",
+                                "PUT buckets/{bucket}/policy/{policy}",
+                                FULL.orOwn(MANAGE),
+                                "Opens the bucket's delivery host to everybody (public), to signed links (signed), or to nobody (off).")
+                        .answers(HostOperations.Delivery.class, hosts::setPolicy),
+                route(
+                                "GetDeliveryAddress",
+                                "GET buckets/{bucket}/delivery/address",
+                                READ_ONLY.orOwn(READ),
+                                "The address of an object at its delivery host. 409 NoDeliveryAddress where none is configured.")
+                        .query(key)
+                        .answers(HostOperations.ObjectAddress.class, hosts::address),
+                route(
+                                "PurgeDeliveryCache",
+                                "POST buckets/{bucket}/delivery/purge",
+                                OPERATIONS.orOwn(MANAGE),
+                                "Makes every gateway drop the bucket's objects from its cache.")
+                        .body(Field.name("prefix", "Only the keys that begin so."))
+                        .does(hosts::purge),
+                route(
+                                "DownloadObject",
+                                "GET buckets/{bucket}/object",
+                                FULL.orOwn(READ),
+                                "The bytes of an object, or a range of them, also where S3 does not give them. Every download is audited.")
+                        .query(key, Field.name("versionId", "Default: the current version."))
+                        .downloads(downloads::open));
+    }
+
+    private static List<Route> links(LinkOperations links) {
+        return List.of(
+                route(
+                                "CreateDeliveryLink",
+                                "POST buckets/{bucket}/delivery/links",
+                                FULL.orOwn(READ),
+                                "Makes a link to an object or a folder that the caller may read all of. Its address is shown this once. 409 DeliveryOff.")
+                        .body(
+                                Field.name("key", "The object. Give this or prefix."),
+                                Field.name("prefix", "The folder, or / for the whole bucket."),
+                                Field.name(
+                                        "expires",
+                                        "A time, a day or a duration, at most ten years from now. Default: 7d."),
+                                Field.name("address", "The address or range of addresses that may use it."),
+                                Field.text("password", "What visitors must type, 8 to 128 characters."),
+                                Field.flag(
+                                        "shared",
+                                        "Lets CDNs and other shared caches keep the answers, at most until the link ends."))
+                        .answers(LinkOperations.MadeLink.class, links::create),
+                route(
+                                "ListDeliveryLinks",
+                                "GET buckets/{bucket}/delivery/links",
+                                READ_ONLY.orOwn(SEE),
+                                "The links that have not ended, without their secrets. Without the permission, those that the caller made.")
+                        .paged()
+                        .lists(LinkOperations.ShownLink.class, links::list),
+                route(
+                                "RevokeDeliveryLink",
+                                "DELETE buckets/{bucket}/delivery/links/{link}",
+                                FULL.orOwn(MANAGE),
+                                "Ends a link, given by its id, within a second. Its maker needs no permission for that.")
+                        .does(links::revoke));
+    }
+
+    private static List<Route> keys(SigningKeyOperations keys) {
+        return List.of(
+                route(
+                                "CreateDeliveryKey",
+                                "POST buckets/{bucket}/delivery/keys",
+                                FULL.orOwn(MANAGE),
+                                "Makes a key with which an application signs links. The caller must be allowed to read the whole bucket. The secret is shown this once.")
+                        .answers(SigningKeyOperations.MadeSigningKey.class, keys::create),
+                route(
+                                "ListDeliveryKeys",
+                                "GET buckets/{bucket}/delivery/keys",
+                                READ_ONLY.orOwn(SEE),
+                                "The bucket's signing keys, without their secrets.")
+                        .lists(SigningKeyOperations.ShownSigningKey.class, keys::list),
+                route(
+                                "DeleteDeliveryKey",
+                                "DELETE buckets/{bucket}/delivery/keys/{signingKey}",
+                                FULL.orOwn(MANAGE),
+                                "Ends a signing key, given by its id, and all links that it signed, within a second.")
+                        .does(keys::delete));
+    }
+}

@@ -1,0 +1,97 @@
+package io.coffer.gateway.api.admin.delivery;
+
+import io.coffer.gateway.access.request.Permit;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Download;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Keys;
+import io.coffer.gateway.core.header.UriEncoding;
+import io.coffer.gateway.core.header.VersionIds;
+import io.coffer.gateway.core.http.Header;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.http.RequestHead;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.switches.Choices;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.feature.delivery.Caching;
+import io.coffer.gateway.feature.delivery.ObjectServer;
+import io.coffer.gateway.feature.delivery.Terms;
+import io.coffer.gateway.feature.delivery.Visit;
+
+/** Reads an object through the admin interface: as it is stored now, past the cache, and whatever the delivery policy is. Thread-safe. */
+final class Downloads {
+    private final AdminParts parts;
+    private final Callers callers;
+
+    Downloads(AdminParts parts, Callers callers) {
+        this.parts = parts;
+        this.callers = callers;
+    }
+
+    Download open(AdminRequest request) throws AdminException, RequestException {
+        String key = request.parameter("key");
+        if (key.isEmpty()) {
+            throw AdminException.invalid("'key' is missing");
+        }
+        Keys.check(key);
+        String versionId = request.parameter("versionId").isEmpty() ? null : request.parameter("versionId");
+        Callers.Call call = callers.ofReader(request, key, versionId);
+        Permit permit = call.reads(key, versionId);
+        if (permit == null) {
+            throw Callers.lacking("s3:GetObject on the object");
+        }
+        Request signed = request.signed();
+        requireOffered(call, signed);
+        Terms terms = new Terms(Terms.OK, Caching.NEVER, version -> {
+            permit.check(version);
+            call.requireKeyOf(version);
+        });
+        Visit visit = new Visit(
+                new RequestHead("GET", signed.rawPath(), 1, signed.headers(), 0, true, false),
+                signed.peer(),
+                signed.id(),
+                signed.nowMillis());
+        ObjectServer objects = new ObjectServer(parts.delivery().objects().at(VersionIds.of(versionId)));
+        try {
+            return new Download(visit, asAttachment(objects.answer(visit, call.bucket(), key, terms), key));
+        } catch (RequestException e) {
+            boolean missing = e.error() == RequestError.NO_SUCH_KEY || e.error() == RequestError.NO_SUCH_VERSION;
+            throw missing && !call.mayKnowWhatIsMissing(key) ? new RequestException(RequestError.ACCESS_DENIED) : e;
+        }
+    }
+
+    private static void requireOffered(Callers.Call call, Request signed) throws AdminException {
+        Switches switches = call.switches();
+        if (switches.get(Switch.ACCESS_MODE) == Choices.AccessMode.WRITE_ONLY && !call.isFullOperator()) {
+            throw AdminException.denied(
+                    "only a full operator can read this bucket: " + switches.explain(Switch.ACCESS_MODE));
+        }
+        if (!signed.secure()
+                && switches.get(Switch.TRANSPORT) == Choices.Transport.HTTPS_ONLY
+                && !signed.peer().address().getAddress().isLoopbackAddress()) {
+            throw AdminException.denied(
+                    "this bucket's objects leave this host by HTTPS only: " + switches.explain(Switch.TRANSPORT));
+        }
+    }
+
+    /** A stored page must never run at the address of the admin interface. */
+    private static S3Response asAttachment(S3Response response, String key) {
+        Headers.Builder headers = new Headers.Builder()
+                .add(
+                        "Content-Disposition",
+                        "attachment; filename*=UTF-8''"
+                                + UriEncoding.component(key.substring(key.lastIndexOf('/') + 1)))
+                .add("Content-Security-Policy", "sandbox");
+        for (Header line : response.headers()) {
+            if (!line.lowerCaseName().equals("content-disposition")) {
+                headers.add(line);
+            }
+        }
+        return new S3Response(response.status(), headers.build(), response.content());
+    }
+}

@@ -1,0 +1,267 @@
+package io.coffer.gateway.api.admin.delivery;
+
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.IpRange;
+import io.coffer.gateway.core.switches.Choices;
+import io.coffer.gateway.feature.delivery.Openness;
+import io.coffer.gateway.feature.delivery.link.LinkPath;
+import io.coffer.gateway.feature.delivery.link.ListedLink;
+import io.coffer.gateway.feature.delivery.link.Pass;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+
+/** The links that a bucket lists, which can be revoked one by one. Thread-safe. */
+final class LinkOperations {
+    /** Every gateway that serves one of a bucket's links keeps all of them in memory. */
+    static final int MAX_LINKS = 1000;
+
+    private static final String USUAL_LIFE = "7d";
+    private static final Duration LONGEST_LIFE = Duration.ofDays(3653);
+    private static final int ID_BYTES = 8;
+    private static final int SECRET_BYTES = 16;
+
+    private final AdminParts parts;
+    private final Callers callers;
+    private final HostOperations hosts;
+    private final LinkBooks books;
+
+    /** A link, without its secret. */
+    record ShownLink(
+            String id,
+            @Meaning("The object; empty for a folder.") String key,
+
+            @Meaning("The folder; / for the whole bucket, and empty for an object.")
+            String prefix,
+
+            String expires,
+
+            @Meaning("From where it may be used; empty for anywhere.")
+            String address,
+
+            boolean hasPassword,
+            boolean shared,
+
+            @Meaning("Whether it opens objects under SSE-KMS.")
+            boolean opensKmsObjects,
+
+            String created,
+            String createdBy) {
+        static ShownLink of(ListedLink link) {
+            Pass pass = link.pass();
+            String prefix = pass.path().isEmpty() ? "/" : pass.path();
+            return new ShownLink(
+                    link.id(),
+                    pass.folder() ? "" : pass.path(),
+                    pass.folder() ? prefix : "",
+                    Times.text(pass.expiresMillis()),
+                    pass.address(),
+                    !link.passwordHash().isEmpty(),
+                    pass.shared(),
+                    pass.managedKeys(),
+                    Times.text(link.createdMillis()),
+                    link.maker());
+        }
+    }
+
+    /** A new link. */
+    record MadeLink(
+            String id,
+
+            @Meaning("What is given to others. It is not shown again.")
+            String url,
+
+            String expires,
+
+            @Meaning("What the maker should know; mostly empty.")
+            String note) {
+        @Override
+        public String toString() {
+            return "link " + id;
+        }
+    }
+
+    LinkOperations(AdminParts parts, Callers callers, HostOperations hosts, LinkBooks books) {
+        this.parts = parts;
+        this.callers = callers;
+        this.hosts = hosts;
+        this.books = books;
+    }
+
+    MadeLink create(AdminRequest request) throws AdminException, RequestException {
+        Callers.Call call = callers.of(request);
+        long now = parts.clock().millis();
+        Pass pass = pass(request, call, now);
+        String password = request.optional("password");
+        boolean guarded = request.has("password") || !pass.address().isEmpty();
+        if (guarded && pass.shared()) {
+            throw AdminException.invalid(
+                    "a shared cache would check neither a password nor an address, so 'shared' goes with neither");
+        }
+        boolean isPublic = requireOpen(call, guarded);
+        String address = hosts.addressOf(call);
+        String hash = request.has("password")
+                ? parts.identities()
+                        .passwords()
+                        .hash(request.caller(), password, false)
+                        .hash()
+                : "";
+        String note = note(call, pass, isPublic);
+        ListedLink link =
+                new ListedLink(books.random(ID_BYTES), books.random(SECRET_BYTES), pass, hash, now, call.arn());
+        books.change(call.bucket(), book -> {
+            if (book.links().size() >= MAX_LINKS) {
+                throw new RequestException(
+                        RequestError.LIMIT_EXCEEDED,
+                        "A bucket lists at most " + MAX_LINKS + " links. Revoke some, or sign links with a key.");
+            }
+            return book.with(link);
+        });
+        request.note("link", link.id());
+        return new MadeLink(
+                link.id(), address + LinkPath.of(link.token(), pass.path()), Times.text(pass.expiresMillis()), note);
+    }
+
+    private Pass pass(AdminRequest request, Callers.Call call, long now) throws AdminException, RequestException {
+        boolean folder = request.has("prefix");
+        if (folder == request.has("key")) {
+            throw AdminException.invalid("give either 'key' for an object or 'prefix' for a folder");
+        }
+        String path =
+                folder ? folder(request.required("prefix")) : HostOperations.reachable("key", request.required("key"));
+        boolean managedKeys = folder ? requireFolder(call, path) : requireObject(call, path);
+        String address = request.optional("address").strip();
+        if (!address.isEmpty() && IpRange.parse(address).isEmpty()) {
+            throw AdminException.invalid(
+                    "'address' must be an address such as 192.0.2.7, or a range such as 192.0.2.0/24");
+        }
+        String expires = request.optional("expires");
+        long end = Times.future("expires", expires.isEmpty() ? USUAL_LIFE : expires, now);
+        if (end - now > LONGEST_LIFE.toMillis()) {
+            throw AdminException.invalid("'expires' must lie within ten years");
+        }
+        Pass pass = new Pass(path, folder, end, address, request.flag("shared"), managedKeys);
+        if (!call.couldUse(pass)) {
+            throw Callers.lacking(
+                    "s3:GetObject from every address that may use the link, until it ends, whatever the object's tags and grants");
+        }
+        return pass;
+    }
+
+    /** A prefix always means a folder, so a link for {@code a} never opens {@code ab/}. */
+    private static String folder(String prefix) throws AdminException, RequestException {
+        return prefix.equals("/")
+                ? ""
+                : HostOperations.reachable("prefix", prefix.endsWith("/") ? prefix : prefix + '/');
+    }
+
+    /** Returns whether the link may open objects under SSE-KMS. */
+    private static boolean requireFolder(Callers.Call call, String prefix) throws AdminException, RequestException {
+        if (!call.readsAll(prefix)) {
+            throw Callers.lacking(
+                    "s3:GetObject on every key in the folder, whatever its tags, in the caller's own account");
+        }
+        return call.decryptsAll();
+    }
+
+    /** The same for one object, which need not exist yet. */
+    private boolean requireObject(Callers.Call call, String key) throws AdminException, RequestException {
+        if (!(call.isOfOwner() || call.isFullOperator()) || call.reads(key, null) == null) {
+            throw Callers.lacking("s3:GetObject on the object, in the caller's own account");
+        }
+        ObjectVersion version = parts.resources().version(call.bucket(), key, null);
+        Encryption encryption = version == null ? null : version.attributes().encryption();
+        if (version != null && encryption != null && encryption.method() == Encryption.Method.MANAGED_KEY) {
+            call.requireKeyOf(version);
+            return true;
+        }
+        return call.decryptsAll();
+    }
+
+    /** Refuses a link that would not work, or would only seem to guard something. Returns whether the bucket is public. */
+    private boolean requireOpen(Callers.Call call, boolean guarded) throws AdminException, RequestException {
+        Openness.State state = hosts.stateOf(call);
+        if (state.policy() == Choices.DeliveryPolicy.OFF) {
+            throw new AdminException(409, "DeliveryOff", state.why());
+        }
+        boolean isPublic = state.policy() == Choices.DeliveryPolicy.PUBLIC;
+        if (isPublic && guarded) {
+            throw new AdminException(
+                    409,
+                    "DeliveryPublic",
+                    "the bucket's delivery.policy is public, so a password or an address would guard nothing: set it to signed first");
+        }
+        return isPublic;
+    }
+
+    private String note(Callers.Call call, Pass pass, boolean isPublic) throws RequestException {
+        if (!pass.folder() && parts.resources().version(call.bucket(), pass.path(), null) == null) {
+            return "No object has this key yet. If you mean a folder, end it with a slash.";
+        }
+
+        if (isPublic) {
+            return "The bucket is public, so its files open without this link too.";
+        }
+        return pass.managedKeys()
+                ? ""
+                : "It does not open objects under SSE-KMS, because its maker may not decrypt with every key.";
+    }
+
+    Page<ShownLink> list(AdminRequest request) throws AdminException, RequestException {
+        Callers.Call call = callers.of(request);
+        String after = request.parameter("after");
+        int limit = request.limit();
+        List<ShownLink> links = reached(request, call).stream()
+                .filter(link -> link.id().compareTo(after) > 0)
+                .limit(limit + 1L)
+                .map(ShownLink::of)
+                .toList();
+        return links.size() <= limit
+                ? Page.all(links)
+                : Page.of(links.subList(0, limit), links.get(limit - 1).id());
+    }
+
+    void revoke(AdminRequest request) throws AdminException, RequestException {
+        Callers.Call call = callers.of(request);
+        String id = request.path("link").strip().toLowerCase(Locale.ROOT);
+        if (reached(request, call).stream().noneMatch(link -> link.id().equals(id))) {
+            throw new AdminException(404, "NoSuchLink", "there is no link with this id; it may have ended");
+        }
+        books.change(call.bucket(), book -> book.withoutLinks(link -> link.id().equals(id)));
+    }
+
+    /** All links for a caller with the route's permission, and otherwise those that it made. AccessDenied if it has neither. */
+    private Collection<ListedLink> reached(AdminRequest request, Callers.Call call)
+            throws AdminException, RequestException {
+        Collection<ListedLink> links = books.read(call.bucket()).links().values();
+        String action = request.route().access().action();
+        if (call.manages(action)) {
+            return links;
+        }
+        // A key or session with a policy of its own is not its holder, whose links may cover more than it could read.
+        List<ListedLink> own = new ArrayList<>();
+        for (ListedLink link : links) {
+            if (call.isOfOwner()
+                    && link.maker().equals(call.arn())
+                    && (request.caller().identity().standing().isHolder()
+                            || call.reads(link.pass().path(), null) != null)) {
+                own.add(link);
+            }
+        }
+        if (own.isEmpty()) {
+            throw Callers.lacking(action + " on the bucket, for the links of others");
+        }
+        return own;
+    }
+}

@@ -1,0 +1,69 @@
+package io.coffer.gateway.api.admin.host;
+
+import static io.coffer.gateway.api.admin.route.Access.FULL;
+import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
+import static io.coffer.gateway.api.admin.route.Route.route;
+
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Route;
+import java.util.List;
+
+/**
+ * The routes for regions and domains. Only FULL operators change domains: nothing proves who owns a name, and any unknown name may be one by
+ * which clients reach S3.
+ */
+public final class HostRoutes {
+    private HostRoutes() {}
+
+    public static List<Route> of(AdminParts parts) {
+        DomainOperations domains = new DomainOperations(parts);
+        Field certificate = Field.text("certificate", "The chain in PEM, the domain's certificate first.");
+        Field key =
+                Field.text("key", "Its private key in PEM, unless the chain's text has it. It is never shown again.");
+        return List.of(
+                route(
+                                "ListRegions",
+                                "GET regions",
+                                READ_ONLY,
+                                "The regions that the configuration names, and where their data lie.")
+                        .lists(RegionOperations.ListedRegion.class, new RegionOperations(parts)::list),
+                route("ListDomains", "GET domains", READ_ONLY, "The own domains of sites, by name.")
+                        .paged()
+                        .lists(DomainOperations.ListedDomain.class, domains::list),
+                route(
+                                "AddDomain",
+                                "POST domains",
+                                FULL,
+                                "Gives a host name to a bucket. 409 DomainTaken if a bucket or the store itself has it.")
+                        .body(
+                                Field.name("name", "Such as www.example.com.").needed(),
+                                Field.name("bucket", "The bucket that it serves.")
+                                        .needed(),
+                                Field.name("kind", "website, which is the default, or delivery."),
+                                certificate,
+                                key)
+                        .answers(DomainOperations.ListedDomain.class, domains::add),
+                route("GetDomain", "GET domains/{domain}", READ_ONLY, "One domain.")
+                        .answers(DomainOperations.ListedDomain.class, domains::show),
+                route(
+                                "RemoveDomain",
+                                "DELETE domains/{domain}",
+                                FULL,
+                                "Takes a domain from its bucket, and erases its certificate.")
+                        .does(domains::remove),
+                route(
+                                "PutDomainCertificate",
+                                "PUT domains/{domain}/certificate",
+                                FULL,
+                                "Gives a domain a certificate, or renews it. 400 InvalidCertificate with the cause.")
+                        .body(certificate.needed(), key)
+                        .answers(DomainOperations.ListedDomain.class, domains::setCertificate),
+                route(
+                                "DeleteDomainCertificate",
+                                "DELETE domains/{domain}/certificate",
+                                FULL,
+                                "Erases a domain's certificate.")
+                        .does(domains::removeCertificate));
+    }
+}

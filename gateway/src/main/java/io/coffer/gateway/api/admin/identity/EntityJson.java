@@ -1,0 +1,129 @@
+package io.coffer.gateway.api.admin.identity;
+
+import io.coffer.common.metadata.identity.Group;
+import io.coffer.common.metadata.identity.ManagedPolicy;
+import io.coffer.common.metadata.identity.OperatorRole;
+import io.coffer.common.metadata.identity.PolicyHolder;
+import io.coffer.common.metadata.identity.Role;
+import io.coffer.common.metadata.identity.User;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Times;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The answers of the admin interface about users, groups, roles and policies. */
+final class EntityJson {
+    static final String INLINE = "Their names. IAM's calls read and change them.";
+    static final String BOUNDARY = "The name of the policy that limits all others; empty for none.";
+
+    private EntityJson() {}
+
+    record ListedUser(
+            String name,
+            String arn,
+            String description,
+            boolean enabled,
+            OperatorRole operator,
+            boolean hasPassword,
+            String created) {
+        static ListedUser of(User user) {
+            return new ListedUser(
+                    user.name(),
+                    user.arn(),
+                    user.info().description(),
+                    user.enabled(),
+                    user.operator(),
+                    user.password() != null,
+                    Times.text(user.info().createdMillis()));
+        }
+    }
+
+    record ShownUser(
+            String name,
+            String arn,
+            String userId,
+            String description,
+            boolean enabled,
+            OperatorRole operator,
+            boolean hasPassword,
+
+            @Meaning("Who it is in a directory or at an identity provider; empty for a user that was made here.")
+            String origin,
+
+            String created,
+            List<String> groups,
+            List<String> policies,
+            @Meaning(INLINE) List<String> inlinePolicies,
+            @Meaning(BOUNDARY) String boundary) {}
+
+    record ListedUserGroup(String name, String arn, String description, boolean enabled, String created) {
+        static ListedUserGroup of(Group group) {
+            return new ListedUserGroup(
+                    group.name(),
+                    group.arn(),
+                    group.info().description(),
+                    group.enabled(),
+                    Times.text(group.info().createdMillis()));
+        }
+    }
+
+    record ShownGroup(
+            String name,
+            String arn,
+            String description,
+            boolean enabled,
+            String created,
+            long members,
+            List<String> policies,
+            @Meaning(INLINE) List<String> inlinePolicies) {}
+
+    record ListedRole(String name, String arn, String description, int maxSessionSeconds, String created) {
+        static ListedRole of(Role role) {
+            return new ListedRole(
+                    role.name(),
+                    role.arn(),
+                    role.info().description(),
+                    role.maxSessionSeconds(),
+                    Times.text(role.info().createdMillis()));
+        }
+    }
+
+    record ShownRole(
+            String name,
+            String arn,
+            String description,
+            int maxSessionSeconds,
+            String created,
+            JsonNode trustPolicy,
+            List<String> policies,
+            @Meaning(INLINE) List<String> inlinePolicies,
+            @Meaning(BOUNDARY) String boundary) {}
+
+    record ListedPolicy(String name, String arn, String description, boolean builtIn) {
+        static ListedPolicy of(ManagedPolicy policy) {
+            return new ListedPolicy(
+                    policy.name(), policy.arn(), policy.info().description(), ManagedPolicy.isBuiltIn(policy.id()));
+        }
+    }
+
+    record ShownPolicy(
+            String name,
+            String arn,
+            String description,
+            boolean builtIn,
+
+            @Meaning("How many users, groups and roles of the account have it, attached or as their boundary.")
+            long attachments,
+
+            JsonNode document) {}
+
+    static List<String> inline(PolicyHolder holder) {
+        return List.copyOf(holder.permissions().inline().keySet());
+    }
+
+    /** A stored policy was checked when it was given, so it is JSON. */
+    static JsonNode document(String policy) {
+        return JsonMapper.shared().readTree(policy);
+    }
+}

@@ -1,0 +1,260 @@
+package io.coffer.gateway.api.admin.identity;
+
+import static io.coffer.gateway.api.admin.route.Access.FULL;
+import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
+import static io.coffer.gateway.api.admin.route.Route.route;
+
+import io.coffer.common.metadata.identity.EntityKind;
+import io.coffer.common.metadata.identity.Group;
+import io.coffer.common.metadata.identity.PolicyHolder;
+import io.coffer.common.metadata.identity.Role;
+import io.coffer.common.metadata.identity.User;
+import io.coffer.gateway.access.identity.Entities;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.Route;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The routes for the users, groups, roles and policies of an account. Each needs the action that IAM's call for the same thing needs. */
+final class EntityRoutes {
+    private static final String IN = " accounts/{account}/";
+    private static final Field NAME =
+            Field.name("name", "Unique in the account, without regard to case.").needed();
+    private static final Field PATH = Field.name("path", "Part of its ARN. Default: /");
+    private static final Field DESCRIPTION = Field.text("description", "For people.");
+
+    private EntityRoutes() {}
+
+    static List<Route> of(AdminParts parts, Reach reach) {
+        NamedEntities named = new NamedEntities(parts, reach);
+        PolicyOperations policies = new PolicyOperations(parts, named);
+        return Stream.of(
+                        users(new UserOperations(parts, named)),
+                        groups(new GroupOperations(parts, named)),
+                        roles(new RoleOperations(parts, named)),
+                        policies(policies),
+                        attachments(policies, User.class),
+                        attachments(policies, Group.class),
+                        attachments(policies, Role.class))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Route> users(UserOperations users) {
+        String user = IN + "users/{user}";
+        return List.of(
+                route("ListUsers", "GET" + IN + "users", READ_ONLY.orOwn("iam:ListUsers"), "The users, by name.")
+                        .paged()
+                        .query(Field.flag("operators", "Only those with an operator's role."))
+                        .lists(EntityJson.ListedUser.class, users::list),
+                route(
+                                "CreateUser",
+                                "POST" + IN + "users",
+                                FULL.orOwn("iam:CreateUser"),
+                                "Makes a user, which has no rights yet.")
+                        .body(NAME, PATH, DESCRIPTION)
+                        .answers(EntityJson.ListedUser.class, users::create),
+                route(
+                                "GetUser",
+                                "GET" + user,
+                                READ_ONLY.orOwn("iam:GetUser"),
+                                "One user, with the names of its groups and policies.")
+                        .answers(EntityJson.ShownUser.class, users::show),
+                route(
+                                "DisableUser",
+                                "POST" + user + "/disable",
+                                FULL.orOwn("iam:UpdateUser"),
+                                "Refuses its keys, sessions and password within two seconds.")
+                        .does(users::disable),
+                route("EnableUser", "POST" + user + "/enable", FULL.orOwn("iam:UpdateUser"), "Takes them again.")
+                        .does(users::enable),
+                route(
+                                "DeleteUser",
+                                "DELETE" + user,
+                                FULL.orOwn("iam:DeleteUser"),
+                                "Deletes a user. 409 DeleteConflict while it has keys, without force.")
+                        .query(Field.flag("force", "Also deletes its keys."))
+                        .does(users::delete),
+                route(
+                                "PutPassword",
+                                "PUT" + user + "/password",
+                                FULL.orOwn("iam:UpdateLoginProfile"),
+                                "Sets the password of a user.")
+                        .body(
+                                Field.text("password", "The new one.").needed(),
+                                Field.text(
+                                        "oldPassword",
+                                        "With it, users change their own password and need no policy for that."))
+                        .does(users::setPassword),
+                route(
+                                "DeletePassword",
+                                "DELETE" + user + "/password",
+                                FULL.orOwn("iam:DeleteLoginProfile"),
+                                "Takes the password away.")
+                        .does(users::removePassword),
+                route(
+                                "PutOperatorRole",
+                                "PUT" + user + "/operator",
+                                FULL.orTenantAdmin(),
+                                "Gives a user an operator's role. TENANT_ADMIN is for users in a tenant, and the other roles are for users of the root account.")
+                        .body(Field.name("role", "FULL, OPERATIONS, READ_ONLY, TENANT_ADMIN or NONE.")
+                                .needed())
+                        .does(users::setOperator),
+                route(
+                                "RevokeUserSessions",
+                                "POST" + user + "/revoke-sessions",
+                                FULL.orOwn("iam:UpdateUser"),
+                                "Ends all sessions that a user has now.")
+                        .does(users::revokeSessions),
+                route(
+                                "RebindUsers",
+                                "POST directory/rebind",
+                                FULL,
+                                "Binds users whose LDAP entries are gone to the entries that have their names now.")
+                        .body(
+                                Field.name("user", "One user of the directory's account."),
+                                Field.flag("all", "All its enabled users."))
+                        .answers(UserOperations.Rebound.class, users::rebind));
+    }
+
+    private static List<Route> groups(GroupOperations groups) {
+        String group = IN + "groups/{group}";
+        return List.of(
+                route("ListGroups", "GET" + IN + "groups", READ_ONLY.orOwn("iam:ListGroups"), "The groups, by name.")
+                        .paged()
+                        .lists(EntityJson.ListedUserGroup.class, groups::list),
+                route("CreateGroup", "POST" + IN + "groups", FULL.orOwn("iam:CreateGroup"), "Makes a group.")
+                        .body(NAME, PATH, DESCRIPTION)
+                        .answers(EntityJson.ListedUserGroup.class, groups::create),
+                route(
+                                "GetGroup",
+                                "GET" + group,
+                                READ_ONLY.orOwn("iam:GetGroup"),
+                                "One group, with the names of its policies.")
+                        .answers(EntityJson.ShownGroup.class, groups::show),
+                route(
+                                "DeleteGroup",
+                                "DELETE" + group,
+                                FULL.orOwn("iam:DeleteGroup"),
+                                "Deletes a group. 409 DeleteConflict while it has members.")
+                        .does(groups::delete),
+                route(
+                                "ListGroupMembers",
+                                "GET" + group + "/members",
+                                READ_ONLY.orOwn("iam:GetGroup"),
+                                "The members of a group.")
+                        .paged()
+                        .lists(EntityJson.ListedUser.class, groups::members),
+                route(
+                                "AddUserToGroup",
+                                "PUT" + group + "/members/{user}",
+                                FULL.orOwn("iam:AddUserToGroup"),
+                                "Makes a user a member.")
+                        .does(groups::add),
+                route(
+                                "RemoveUserFromGroup",
+                                "DELETE" + group + "/members/{user}",
+                                FULL.orOwn("iam:RemoveUserFromGroup"),
+                                "Takes a user out of a group.")
+                        .does(groups::remove));
+    }
+
+    private static List<Route> roles(RoleOperations roles) {
+        String role = IN + "roles/{role}";
+        return List.of(
+                route("ListRoles", "GET" + IN + "roles", READ_ONLY.orOwn("iam:ListRoles"), "The roles, by name.")
+                        .paged()
+                        .lists(EntityJson.ListedRole.class, roles::list),
+                route("CreateRole", "POST" + IN + "roles", FULL.orOwn("iam:CreateRole"), "Makes a role.")
+                        .body(
+                                NAME,
+                                PATH,
+                                DESCRIPTION,
+                                Field.document("trustPolicy", "Says who may assume it.")
+                                        .needed(),
+                                Field.count("maxSessionSeconds", "Default: 3600."))
+                        .answers(EntityJson.ListedRole.class, roles::create),
+                route(
+                                "GetRole",
+                                "GET" + role,
+                                READ_ONLY.orOwn("iam:GetRole"),
+                                "One role, with its trust policy and the names of its policies.")
+                        .answers(EntityJson.ShownRole.class, roles::show),
+                route(
+                                "RevokeRoleSessions",
+                                "POST" + role + "/revoke-sessions",
+                                FULL.orOwn("iam:UpdateRole"),
+                                "Ends all sessions that a role has now.")
+                        .does(roles::revokeSessions),
+                route(
+                                "DeleteRole",
+                                "DELETE" + role,
+                                FULL.orOwn("iam:DeleteRole"),
+                                "Deletes a role, which ends its sessions.")
+                        .does(roles::delete));
+    }
+
+    private static List<Route> policies(PolicyOperations policies) {
+        String policy = IN + "policies/{policy}";
+        Field document =
+                Field.document("document", "In the language of IAM's policies.").needed();
+        return List.of(
+                route(
+                                "ListPolicies",
+                                "GET" + IN + "policies",
+                                READ_ONLY.orOwn("iam:ListPolicies"),
+                                "The managed policies, by name.")
+                        .paged()
+                        .query(Field.flag("builtIn", "Those that every account has, in one page, instead of its own."))
+                        .lists(EntityJson.ListedPolicy.class, policies::list),
+                route(
+                                "CreatePolicy",
+                                "POST" + IN + "policies",
+                                FULL.orOwn("iam:CreatePolicy"),
+                                "Makes a managed policy.")
+                        .body(NAME, PATH, DESCRIPTION, document)
+                        .answers(EntityJson.ListedPolicy.class, policies::create),
+                route(
+                                "GetPolicy",
+                                "GET" + policy,
+                                READ_ONLY.orOwn("iam:GetPolicyVersion"),
+                                "One policy, with the document that is in force.")
+                        .answers(EntityJson.ShownPolicy.class, policies::show),
+                route(
+                                "UpdatePolicy",
+                                "PUT" + policy,
+                                FULL.orOwn("iam:CreatePolicyVersion"),
+                                "Replaces the document that is in force.")
+                        .body(document)
+                        .does(policies::update),
+                route(
+                                "DeletePolicy",
+                                "DELETE" + policy,
+                                FULL.orOwn("iam:DeletePolicy"),
+                                "Deletes a policy. 409 DeleteConflict while it is attached.")
+                        .does(policies::delete));
+    }
+
+    private static List<Route> attachments(PolicyOperations policies, Class<? extends PolicyHolder> type) {
+        EntityKind kind = Entities.kindOf(type);
+        String noun = type.getSimpleName();
+        String path = IN + kind.word() + "s/{" + kind.word() + "}/policies/{policy}";
+        String attach = "Attach" + noun + "Policy";
+        String detach = "Detach" + noun + "Policy";
+        return List.of(
+                route(
+                                attach,
+                                "PUT" + path,
+                                FULL.orOwn("iam:" + attach),
+                                "Gives a managed policy to a " + kind.word() + ".")
+                        .does(request -> policies.attach(request, type)),
+                route(
+                                detach,
+                                "DELETE" + path,
+                                FULL.orOwn("iam:" + detach),
+                                "Takes a managed policy from a " + kind.word() + ".")
+                        .does(request -> policies.detach(request, type)));
+    }
+}

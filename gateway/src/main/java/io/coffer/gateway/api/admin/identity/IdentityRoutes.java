@@ -1,0 +1,259 @@
+package io.coffer.gateway.api.admin.identity;
+
+import static io.coffer.gateway.api.admin.route.Access.FULL;
+import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
+import static io.coffer.gateway.api.admin.route.Access.SIGNED;
+import static io.coffer.gateway.api.admin.route.Route.route;
+
+import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.Route;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The routes for tenants, accounts and keys, and for questions about rights. {@link EntityRoutes} has those for what is inside an account. */
+public final class IdentityRoutes {
+    private static final Access SEE = READ_ONLY.orTenantAdmin();
+    private static final Access MANAGE = FULL.orTenantAdmin();
+
+    private IdentityRoutes() {}
+
+    public static List<Route> of(AdminParts parts, Reach reach) {
+        return Stream.of(
+                        rights(new RightsOperations(parts, reach)),
+                        tenants(new TenantOperations(parts, reach)),
+                        accounts(new AccountOperations(parts, reach)),
+                        accountSettings(
+                                new AccountBlockOperations(reach, parts),
+                                new AccountOwnershipOperations(reach, parts.newBuckets())),
+                        EntityRoutes.of(parts, reach),
+                        keys(new KeyOperations(parts, reach), new KeyLists(parts, reach)))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Route> rights(RightsOperations rights) {
+        return List.of(
+                route("WhoAmI", "GET whoami", SIGNED, "Whose key has signed the request.")
+                        .answers(RightsOperations.Sender.class, rights::whoami),
+                route(
+                                "Explain",
+                                "POST explain",
+                                READ_ONLY.orOwn("iam:SimulatePrincipalPolicy"),
+                                "Whether a request would be allowed, and which policy decides that.  Users may ask about themselves and their keys.")
+                        .changingNothing()
+                        .body(
+                                Field.name("action", "Such as s3:GetObject.").needed(),
+                                Field.name("resource", "An ARN, BUCKET, BUCKET/KEY, or *.")
+                                        .needed(),
+                                Field.text("accessKey", "Who asks: the holder of this key. Default: the caller."),
+                                Field.name("account", "Who asks: this account, or its user or role."),
+                                Field.name("user", "Who asks: this user."),
+                                Field.name("role", "Who asks: a session of this role."),
+                                Field.texts("context", "Values for conditions by their keys, such as aws:SourceIp."))
+                        .answers(RightsOperations.Explanation.class, rights::explain));
+    }
+
+    private static List<Route> tenants(TenantOperations tenants) {
+        return List.of(
+                route("ListTenants", "GET tenants", SEE, "The tenants, by name.")
+                        .paged()
+                        .lists(TenantOperations.ListedTenant.class, tenants::list),
+                route("CreateTenant", "POST tenants", FULL, "Makes a tenant.")
+                        .body(Field.name("name", "Of the tenant.").needed(), Field.text("description", "For people."))
+                        .answers(TenantOperations.ListedTenant.class, tenants::create),
+                route("GetTenant", "GET tenants/{tenant}", SEE, "One tenant.")
+                        .answers(TenantOperations.ListedTenant.class, tenants::show),
+                route(
+                                "DisableTenant",
+                                "POST tenants/{tenant}/disable",
+                                FULL,
+                                "Refuses all keys of its accounts, and closes their buckets to everybody, within two seconds.")
+                        .does(tenants::disable),
+                route("EnableTenant", "POST tenants/{tenant}/enable", FULL, "Takes their keys again.")
+                        .does(tenants::enable),
+                route(
+                                "DeleteTenant",
+                                "DELETE tenants/{tenant}",
+                                FULL,
+                                "Deletes a tenant. 409 DeleteConflict while it has accounts.")
+                        .does(tenants::delete));
+    }
+
+    private static List<Route> accounts(AccountOperations accounts) {
+        return List.of(
+                route(
+                                "ListAccounts",
+                                "GET accounts",
+                                SEE,
+                                "The accounts, by name. Without limit and after they all come in one page.")
+                        .paged()
+                        .query(Field.name("tenant", "Only the accounts of this tenant."))
+                        .lists(AccountJson.ListedAccount.class, accounts::list),
+                route(
+                                "CreateAccount",
+                                "POST accounts",
+                                MANAGE,
+                                "Makes an account. 409 AccountExists if any tenant has one of that name.")
+                        .body(
+                                Field.name("name", "1 to 64 letters, digits and _.@+-")
+                                        .needed(),
+                                Field.text("email", "For people, and for grants by e-mail address."),
+                                Field.name("tenant", "Default: none, or that of a tenant's administrator."))
+                        .lenient()
+                        .answers(AccountJson.CreatedAccount.class, accounts::create),
+                route("GetAccount", "GET accounts/{account}", SEE, "One account.")
+                        .answers(AccountJson.ListedAccount.class, accounts::show),
+                route(
+                                "DisableAccount",
+                                "POST accounts/{account}/disable",
+                                MANAGE,
+                                "Refuses all its keys and those of its users, and closes its buckets to everybody, within two seconds.")
+                        .does(accounts::disable),
+                route(
+                                "EnableAccount",
+                                "POST accounts/{account}/enable",
+                                MANAGE,
+                                "Takes its keys again. 403 for a tenant's administrator if an operator has disabled the account.")
+                        .does(accounts::enable),
+                route(
+                                "MoveAccount",
+                                "PUT accounts/{account}/tenant",
+                                FULL,
+                                "Moves an account into a tenant. 409 HasAdministrators while one of its users administers a tenant.")
+                        .body(Field.name("tenant", "Empty for none.").needed())
+                        .does(accounts::move),
+                route(
+                                "DeleteAccount",
+                                "DELETE accounts/{account}",
+                                MANAGE,
+                                "Deletes an account and its keys. 409 AccountNotEmpty while it owns a bucket or, without force, has users, groups, roles or policies.")
+                        .query(Field.flag(
+                                "force", "Also deletes its users, groups, roles, policies and identity providers."))
+                        .does(accounts::delete));
+    }
+
+    private static List<Route> accountSettings(AccountBlockOperations blocks, AccountOwnershipOperations ownerships) {
+        String block = " accounts/{account}/public-access-block";
+        return List.of(
+                route(
+                                "GetAccountBlock",
+                                "GET" + block,
+                                SEE,
+                                "What an account forbids of grants to the public, in all of its buckets.")
+                        .answers(AccountJson.AccountBlock.class, blocks::get),
+                route(
+                                "PutAccountBlock",
+                                "PUT" + block,
+                                MANAGE,
+                                "Sets what an account forbids, in force within a second. What is not named is false.")
+                        .body(
+                                Field.flag("blockPublicAcls", "As in S3."),
+                                Field.flag("ignorePublicAcls", "As in S3."),
+                                Field.flag("blockPublicPolicy", "As in S3."),
+                                Field.flag("restrictPublicBuckets", "As in S3."))
+                        .lenient()
+                        .does(blocks::put),
+                route("DeleteAccountBlock", "DELETE" + block, MANAGE, "Lets an account forbid nothing.")
+                        .does(blocks::delete),
+                route(
+                                "GetAccountOwnership",
+                                "GET accounts/{account}/ownership",
+                                SEE,
+                                "The object ownership of an account's new buckets.")
+                        .answers(AccountOwnershipOperations.AccountOwnership.class, ownerships::get),
+                route(
+                                "PutAccountOwnership",
+                                "PUT accounts/{account}/ownership",
+                                MANAGE,
+                                "Sets the object ownership of new buckets for which the account names none.")
+                        .body(Field.name(
+                                        "ownership",
+                                        "ObjectWriter, BucketOwnerPreferred, BucketOwnerEnforced, or default for the gateways' s3.ownership.")
+                                .needed())
+                        .lenient()
+                        .does(ownerships::put));
+    }
+
+    private static List<Route> keys(KeyOperations keys, KeyLists lists) {
+        Field account = Field.name("account", "Only the keys of this account.");
+        Field[] settings = {
+            Field.name("name", "For people."),
+            Field.text("description", "For people."),
+            Field.document("policy", "Limits the key to what this policy allows."),
+            Field.name("expires", "A time such as 2030-01-31T12:00:00Z, a day, or a duration such as 90d.")
+        };
+        Access see = READ_ONLY.orOwn("iam:ListAccessKeys");
+        Access update = FULL.orOwn("iam:UpdateAccessKey");
+        return List.of(
+                route(
+                                "ListAccessKeys",
+                                "GET keys",
+                                see,
+                                "The keys that the caller may see. Without user, users, limit and after, the accounts' own keys all come in one page.")
+                        .paged()
+                        .query(
+                                account,
+                                Field.name("user", "Only the keys of this user of the account."),
+                                Field.flag("users", "Also the keys of users."))
+                        .lists(KeyJson.ListedKey.class, lists::list),
+                route(
+                                "CreateAccessKey",
+                                "POST keys",
+                                FULL.orOwn("iam:CreateAccessKey"),
+                                "Makes a key, and shows its secret this once.")
+                        .body(
+                                Field.name("account", "Whose key it is.").needed(),
+                                Field.name(
+                                        "user",
+                                        "A user of that account. Default: the account itself, with all its rights."))
+                        .body(settings)
+                        .lenient()
+                        .answers(KeyJson.CreatedKey.class, keys::create),
+                route("GetAccessKey", "GET keys/{accessKey}", see, "One key, with its last use.")
+                        .answers(KeyJson.ListedKey.class, keys::show),
+                route(
+                                "UpdateAccessKey",
+                                "PATCH keys/{accessKey}",
+                                update,
+                                "Changes what is named, and nothing else. An empty text removes it.")
+                        .body(settings)
+                        .answers(KeyJson.ListedKey.class, keys::update),
+                route(
+                                "RotateAccessKey",
+                                "POST keys/{accessKey}/rotate",
+                                update,
+                                "Gives a key a new secret, and shows it this once. For the key of another, it also takes iam:CreateAccessKey.")
+                        .body(Field.name(
+                                "overlap",
+                                "How long the old secret goes on working, such as 1h. Default: it ends now."))
+                        .answers(KeyJson.CreatedKey.class, keys::rotate),
+                route(
+                                "DisableAccessKey",
+                                "POST keys/{accessKey}/disable",
+                                update,
+                                "Refuses a key within two seconds. 409 KeyInUse for the key that signs.")
+                        .does(keys::disable),
+                route("EnableAccessKey", "POST keys/{accessKey}/enable", update, "Takes a key again.")
+                        .does(keys::enable),
+                route(
+                                "DeleteAccessKey",
+                                "DELETE keys/{accessKey}",
+                                FULL.orOwn("iam:DeleteAccessKey"),
+                                "Deletes a key. 409 KeyInUse for the key that signs.")
+                        .does(keys::delete),
+                route(
+                                "ReportAccessKeys",
+                                "GET key-report",
+                                see,
+                                "The working keys that are unused, old or over-powerful. A page may be empty and have a next.")
+                        .paged()
+                        .query(
+                                account,
+                                Field.name("unusedFor", "A key is unused after this time. Default: 90d."),
+                                Field.name("olderThan", "A secret is old after this time. Default: 365d."))
+                        .lists(KeyJson.ReportedKey.class, lists::report));
+    }
+}

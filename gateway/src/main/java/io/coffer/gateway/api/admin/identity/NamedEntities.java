@@ -1,0 +1,125 @@
+package io.coffer.gateway.api.admin.identity;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.identity.Entity;
+import io.coffer.common.metadata.identity.EntityInfo;
+import io.coffer.common.metadata.identity.EntityKind;
+import io.coffer.common.metadata.identity.PolicyHolder;
+import io.coffer.common.metadata.identity.User;
+import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.identity.Entities;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.Principal;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the users, groups, roles and policies that a request names, and checks the IAM action of its route on them. That something is missing
+ * is told only to a caller who would have been allowed. Thread-safe.
+ */
+final class NamedEntities {
+    private final Entities entities;
+    private final Reach reach;
+
+    NamedEntities(AdminParts parts, Reach reach) {
+        this.entities = parts.identities().entities();
+        this.reach = reach;
+    }
+
+    Account account(AdminRequest request) throws AdminException, RequestException {
+        return reach.account(request);
+    }
+
+    /** The entity that the path names under the word for its kind. */
+    <E extends Entity> E allowed(AdminRequest request, Class<E> type) throws AdminException, RequestException {
+        return allowed(request, request.caller(), type, request.route().access().action());
+    }
+
+    /** @param caller the request's, with more facts for conditions */
+    <E extends Entity> E allowed(AdminRequest request, Caller caller, Class<E> type, String action)
+            throws AdminException, RequestException {
+        return allowed(
+                request,
+                caller,
+                account(request),
+                type,
+                request.path(Entities.kindOf(type).word()),
+                action,
+                false);
+    }
+
+    /** The same for what users may do to themselves without a policy. */
+    User selfOrAllowed(AdminRequest request, Account account, String name, String action) throws RequestException {
+        return allowed(request, request.caller(), account, User.class, name, action, true);
+    }
+
+    <E extends Entity> E allowed(
+            AdminRequest request,
+            Caller caller,
+            Account account,
+            Class<E> type,
+            String name,
+            String action,
+            boolean orSelf)
+            throws RequestException {
+        EntityKind kind = Entities.kindOf(type);
+        Optional<E> found = entities.find(type, account.id(), name);
+        if (found.isEmpty()) {
+            reach.require(request, caller, account, action, arn(account, kind, name), null);
+            throw Entities.missing(kind, name);
+        }
+        require(request, caller, account, found.get(), action, orSelf);
+        return found.get();
+    }
+
+    void require(AdminRequest request, Caller caller, Account account, Entity entity, String action, boolean orSelf)
+            throws RequestException {
+        reach.require(
+                request, entities.about(caller, entity), account, action, entity.arn(), orSelf ? entity.id() : null);
+    }
+
+    static String arn(Account account, EntityKind kind, String name) {
+        return Entity.arn(account.id().value(), kind, "/", name);
+    }
+
+    static String rootArn(Account account) {
+        return new Principal.Root(account.id(), account.canonicalId(), account.name()).arn();
+    }
+
+    /** The account of a request that may list its entities of a kind. */
+    AccountId listable(AdminRequest request, EntityKind kind) throws AdminException, RequestException {
+        Account account = account(request);
+        reach.require(request, account, arn(account, kind, ""), null);
+        return account.id();
+    }
+
+    /** What the body says of an entity that the request may make. */
+    EntityInfo newInfo(AdminRequest request, EntityKind kind) throws AdminException, RequestException {
+        Account account = account(request);
+        String name = request.required("name");
+        String path = request.optional("path").isEmpty() ? "/" : request.optional("path");
+        reach.require(request, account, Entity.arn(account.id().value(), kind, path, name), null);
+        return entities.newInfo(kind, account.id(), name)
+                .withPath(path)
+                .withDescription(request.optional("description"));
+    }
+
+    /** The names of the groups or policies with these ids. */
+    List<String> names(List<String> ids) throws RequestException {
+        return entities.withIds(Entity.class, ids).stream()
+                .map(Entity::name)
+                .sorted()
+                .toList();
+    }
+
+    /** The name of a boundary; empty for none. */
+    String boundary(PolicyHolder holder) throws RequestException {
+        String id = holder.permissions().boundary();
+        return id.isEmpty() ? "" : String.join("", names(List.of(id)));
+    }
+}

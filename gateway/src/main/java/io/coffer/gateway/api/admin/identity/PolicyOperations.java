@@ -1,0 +1,135 @@
+package io.coffer.gateway.api.admin.identity;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.identity.Entity;
+import io.coffer.common.metadata.identity.EntityKind;
+import io.coffer.common.metadata.identity.ManagedPolicy;
+import io.coffer.common.metadata.identity.Permissions;
+import io.coffer.common.metadata.identity.PolicyHolder;
+import io.coffer.gateway.access.identity.Entities;
+import io.coffer.gateway.access.identity.ManagedPolicies;
+import io.coffer.gateway.access.rights.BuiltInPolicies;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.core.error.RequestException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/** Managed policies and their attachments in the admin interface. Thread-safe. */
+final class PolicyOperations {
+    private final Entities entities;
+    private final ManagedPolicies policies;
+    private final InstantSource clock;
+    private final NamedEntities named;
+
+    PolicyOperations(AdminParts parts, NamedEntities named) {
+        this.entities = parts.identities().entities();
+        this.policies = parts.identities().policies();
+        this.clock = parts.clock();
+        this.named = named;
+    }
+
+    Page<EntityJson.ListedPolicy> list(AdminRequest request) throws AdminException, RequestException {
+        AccountId account = named.listable(request, EntityKind.POLICY);
+        if (request.switchedOn("builtIn")) {
+            return Page.all(BuiltInPolicies.all().stream()
+                    .map(EntityJson.ListedPolicy::of)
+                    .toList());
+        }
+        return Page.of(
+                entities.list(ManagedPolicy.class, account, request.parameter("after"), request.limit()),
+                EntityJson.ListedPolicy::of);
+    }
+
+    EntityJson.ListedPolicy create(AdminRequest request) throws AdminException, RequestException {
+        ManagedPolicy policy =
+                new ManagedPolicy(named.newInfo(request, EntityKind.POLICY), request.document("document"));
+        return EntityJson.ListedPolicy.of(entities.create(request.caller(), policy));
+    }
+
+    EntityJson.ShownPolicy show(AdminRequest request) throws AdminException, RequestException {
+        ManagedPolicy policy = allowed(request);
+        AccountId account = named.account(request).id();
+        long attachments = 0;
+        for (EntityKind kind : List.of(EntityKind.USER, EntityKind.GROUP, EntityKind.ROLE)) {
+            attachments += entities.count(kind, account, policy.id());
+        }
+        return new EntityJson.ShownPolicy(
+                policy.name(),
+                policy.arn(),
+                policy.info().description(),
+                ManagedPolicy.isBuiltIn(policy.id()),
+                attachments,
+                EntityJson.document(policy.document()));
+    }
+
+    void update(AdminRequest request) throws AdminException, RequestException {
+        String document = request.document("document");
+        entities.change(request.caller(), allowed(request), policy -> policy.withDocument(document, clock.millis()));
+    }
+
+    void delete(AdminRequest request) throws AdminException, RequestException {
+        entities.deleteWithAll(request.caller(), allowed(request));
+    }
+
+    /** The account's policy that the path names, or else the built-in one. */
+    private ManagedPolicy allowed(AdminRequest request) throws AdminException, RequestException {
+        Account account = named.account(request);
+        Optional<ManagedPolicy> found = policies.named(account.id(), request.path("policy"));
+        if (found.isEmpty()) {
+            return named.allowed(request, ManagedPolicy.class);
+        }
+        named.require(
+                request,
+                request.caller(),
+                account,
+                found.get(),
+                request.route().access().action(),
+                false);
+        return found.get();
+    }
+
+    void attach(AdminRequest request, Class<? extends PolicyHolder> type) throws AdminException, RequestException {
+        Optional<ManagedPolicy> policy = policies.named(named.account(request).id(), request.path("policy"));
+        change(request, type, policy, Permissions::attach);
+    }
+
+    /** An account's own policy hides a built-in one of the same name, which the holder may have got before. */
+    void detach(AdminRequest request, Class<? extends PolicyHolder> type) throws AdminException, RequestException {
+        AccountId account = named.account(request).id();
+        String name = request.path("policy");
+        List<String> attached = entities.find(
+                        type, account, request.path(Entities.kindOf(type).word()))
+                .map(holder -> holder.permissions().attached())
+                .orElse(List.of());
+        Optional<ManagedPolicy> held = entities.withIds(ManagedPolicy.class, attached).stream()
+                .filter(policy -> policy.name().equalsIgnoreCase(name))
+                .findFirst();
+        change(request, type, held.isPresent() ? held : policies.named(account, name), Permissions::detach);
+    }
+
+    private void change(
+            AdminRequest request,
+            Class<? extends PolicyHolder> type,
+            Optional<ManagedPolicy> found,
+            BiFunction<Permissions, String, Permissions> change)
+            throws AdminException, RequestException {
+        String name = request.path("policy");
+        String arn = found.map(Entity::arn).orElse(NamedEntities.arn(named.account(request), EntityKind.POLICY, name));
+        PolicyHolder holder = named.allowed(
+                request,
+                request.caller().with("iam:PolicyARN", List.of(arn)),
+                type,
+                request.route().access().action());
+        ManagedPolicy policy = found.orElseThrow(() -> Entities.missing(EntityKind.POLICY, name));
+        entities.change(
+                request.caller(),
+                holder,
+                stored -> stored.withPermissions(change.apply(stored.permissions(), policy.id())));
+    }
+}

@@ -1,0 +1,68 @@
+package io.coffer.gateway.api.admin.route;
+
+import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.id.NodeId;
+import io.coffer.gateway.access.auth.Authenticator;
+import io.coffer.gateway.access.auth.ResourceFacts;
+import io.coffer.gateway.access.federation.Federation;
+import io.coffer.gateway.access.identity.AccountKeys;
+import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.request.RequestIds;
+import io.coffer.gateway.access.settings.NewBuckets;
+import io.coffer.gateway.access.settings.ProfileChanges;
+import io.coffer.gateway.core.audit.AuditLog;
+import io.coffer.gateway.core.host.Hosts;
+import io.coffer.gateway.core.switches.SwitchSource;
+import io.coffer.gateway.feature.domain.Domains;
+import io.coffer.gateway.feature.rewrap.KeyRewraps;
+import io.coffer.gateway.feature.verify.Verifier;
+import io.coffer.gateway.store.kms.KeyStore;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Protections;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * What the admin interface stands on.
+ *
+ * @param readiness why requests can't be served now; empty when they can
+ * @param copied whether every directory of a store of one process has a copy of the metadata; true in a cluster
+ * @param disks what a node says of its disks; empty if it doesn't answer
+ * @param metrics what {@code /metrics} answers, in Prometheus' text format
+ * @param authority the cluster's certificate authority; empty in a cluster of one process
+ */
+public record AdminParts(
+        RequestIds ids,
+        Authenticator authenticator,
+        Hosts hosts,
+        AuditLog audit,
+        MetadataService metadata,
+        Function<NodeId, Optional<List<DiskStatus>>> disks,
+        AccountKeys accounts,
+        Identities identities,
+        Federation federation,
+        ResourceFacts resources,
+        ProfileChanges profiles,
+        NewBuckets newBuckets,
+        Protections protections,
+        Domains domains,
+        SwitchSource switches,
+        KeyStore keys,
+        KeyRewraps rewraps,
+        DeliveryParts delivery,
+        Verifier verifier,
+        BackupJobs backups,
+        Supplier<Optional<String>> readiness,
+        BooleanSupplier copied,
+        Supplier<String> metrics,
+        Supplier<Optional<X509Certificate>> authority,
+        String version,
+        InstantSource clock,
+        SecureRandom secrets) {}

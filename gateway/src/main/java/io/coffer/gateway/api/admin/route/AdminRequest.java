@@ -1,0 +1,240 @@
+package io.coffer.gateway.api.admin.route;
+
+import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.json.JsonException;
+import io.coffer.gateway.core.json.JsonReader;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A request that has passed its route's check of the caller. An operation can read only what its route declares, so the OpenAPI document
+ * lacks nothing.
+ */
+public final class AdminRequest {
+    public static final int MAX_LIMIT = 1000;
+
+    private final Route route;
+    private final @Nullable Caller caller;
+    private final Scope scope;
+    private final List<String> segments;
+    private final Request http;
+    private final JsonNode body;
+    private final Map<String, String> notes = new LinkedHashMap<>();
+
+    /**
+     * Refuses a body that does not fit the route.
+     *
+     * @param caller null on a route that needs no signature
+     * @param segments of the decoded path, behind {@code /v1}
+     * @param body as sent; it is ignored if the route takes none
+     */
+    public AdminRequest(
+            Route route, @Nullable Caller caller, Scope scope, List<String> segments, Request http, String body)
+            throws AdminException {
+        this.route = route;
+        this.caller = caller;
+        this.scope = scope;
+        this.segments = segments;
+        this.http = http;
+        this.body = route.body().isEmpty() ? JsonMapper.shared().createObjectNode() : parse(route, body);
+    }
+
+    private static JsonNode parse(Route route, String text) throws AdminException {
+        boolean needed = route.body().stream().anyMatch(Field::required) || !route.strict();
+        String given = text.isBlank() && !needed ? "{}" : text;
+        JsonNode object;
+        try {
+            // A tree keeps only the last of two members with one name, so the reader of policies sees the text first.
+            JsonReader.read(given);
+            object = JsonMapper.shared().readTree(given);
+        } catch (JsonException e) {
+            throw AdminException.invalid(
+                    e.duplicate() == null ? "the body is not JSON" : "the field '" + e.duplicate() + "' comes twice");
+        } catch (JacksonException e) {
+            throw AdminException.invalid("the body is not JSON");
+        }
+        if (object == null || !object.isObject()) {
+            throw AdminException.invalid("the body must be a JSON object");
+        }
+        List<String> names = route.body().stream().map(Field::name).toList();
+        for (String name : object.propertyNames()) {
+            // A misspelt member would silently get its default.
+            if (route.strict() && !names.contains(name)) {
+                throw AdminException.invalid("there is no field '" + name + "'; there are " + String.join(", ", names));
+            }
+        }
+        return object;
+    }
+
+    /** For a route that has always ignored unknown members: refuses those that begin like one of these and so are probably misspelt. */
+    public void refuseMisspelt(String... names) throws AdminException {
+        for (String given : body.propertyNames()) {
+            for (String name : names) {
+                if (!given.equals(name) && given.regionMatches(true, 0, name, 0, 3)) {
+                    throw AdminException.invalid("there is no field '" + given + "'; there is '" + name + "'");
+                }
+            }
+        }
+    }
+
+    public Route route() {
+        return route;
+    }
+
+    public Caller caller() {
+        return Objects.requireNonNull(caller, "the route needs no signature");
+    }
+
+    /** The request as its signature was checked, for decisions that S3's rules take. */
+    public Request signed() {
+        return http;
+    }
+
+    public Scope scope() {
+        return scope;
+    }
+
+    /** A parameter of the path. */
+    public String path(String name) {
+        return segments.get(route.pattern().indexOf('{' + name + '}'));
+    }
+
+    /** Whether the body has this member, with another value than null. */
+    public boolean has(String name) {
+        return !member(name).isMissingNode();
+    }
+
+    /** A string of the body. */
+    public String required(String name) throws AdminException {
+        String value = optional(name);
+        if (value.isEmpty()) {
+            throw AdminException.invalid("'" + name + "' is missing");
+        }
+        return value;
+    }
+
+    /** A string of the body; empty when it is not there. */
+    public String optional(String name) throws AdminException {
+        JsonNode value = member(name);
+        if (!value.isMissingNode() && !value.isString()) {
+            throw AdminException.invalid("'" + name + "' must be a string");
+        }
+        return value.asString("");
+    }
+
+    /** The text of a document in the body; empty when it is not there. */
+    public String document(String name) throws AdminException {
+        return member(name).isObject() ? member(name).toString() : optional(name);
+    }
+
+    /** An object of strings in the body; empty when it is not there. */
+    public Map<String, String> texts(String name) throws AdminException {
+        JsonNode object = member(name);
+        if (!object.isMissingNode()
+                && !(object.isObject() && object.valueStream().allMatch(JsonNode::isString))) {
+            throw AdminException.invalid("'" + name + "' must be an object of strings");
+        }
+        Map<String, String> texts = new LinkedHashMap<>();
+        object.forEachEntry((key, value) -> texts.put(key, value.asString()));
+        return texts;
+    }
+
+    /** A truth value of the body; false when it is not there. */
+    public boolean flag(String name) throws AdminException {
+        JsonNode value = member(name);
+        if (!value.isMissingNode() && !value.isBoolean()) {
+            throw AdminException.invalid("'" + name + "' must be true or false");
+        }
+        return value.asBoolean(false);
+    }
+
+    /** A whole number of the body; 0 when it is not there. */
+    public int count(String name) throws AdminException {
+        JsonNode value = member(name);
+        if (!value.isMissingNode() && !(value.isInt() && value.asInt() >= 0)) {
+            throw AdminException.invalid("'" + name + "' must be a whole number that is not negative");
+        }
+        return value.asInt(0);
+    }
+
+    private JsonNode member(String name) {
+        requireDeclared(route.body(), name);
+        return body.hasNonNull(name) ? body.path(name) : JsonMapper.shared().missingNode();
+    }
+
+    /** A parameter of the query; empty when it is not there. */
+    public String parameter(String name) {
+        requireDeclared(route.query(), name);
+        String value = http.query().first(name);
+        return value == null ? "" : value;
+    }
+
+    /** A parameter of the query that is true or false; false when it is not there. */
+    public boolean switchedOn(String name) throws AdminException {
+        return switch (parameter(name)) {
+            case "", "false" -> false;
+            case "true" -> true;
+            default -> throw AdminException.invalid("'" + name + "' must be true or false");
+        };
+    }
+
+    /** Whether the query names a page. Lists that have always come whole still do so if it does not. */
+    public boolean asksForPage() {
+        return !parameter("limit").isEmpty() || !parameter("after").isEmpty();
+    }
+
+    public int limit() throws AdminException {
+        String text = parameter("limit");
+        if (text.isEmpty()) {
+            return MAX_LIMIT;
+        }
+        try {
+            int limit = Integer.parseInt(text);
+            if (limit >= 1 && limit <= MAX_LIMIT) {
+                return limit;
+            }
+        } catch (NumberFormatException e) {
+            // Said below.
+        }
+        throw AdminException.invalid("'limit' must be 1 to " + MAX_LIMIT);
+    }
+
+    /** Adds a value to the audit event, such as the id of what was made. It must be no secret. */
+    public void note(String name, String value) {
+        notes.put(name, value);
+    }
+
+    /** The values of the audited fields, and the notes. */
+    public Map<String, String> auditedValues() {
+        Map<String, String> values = new LinkedHashMap<>();
+        route.query().stream()
+                .filter(Field::audited)
+                .forEach(field -> values.put(field.name(), parameter(field.name())));
+        route.body().stream().filter(Field::audited).forEach(field -> putAudited(values, field));
+        values.putAll(notes);
+        return values;
+    }
+
+    private void putAudited(Map<String, String> values, Field field) {
+        JsonNode value = member(field.name());
+        if (field.type() == Field.Type.TEXTS) {
+            value.forEachEntry((key, text) ->
+                    values.put(field.name() + '.' + key, text.asString("").isEmpty() ? "(empty)" : text.asString("")));
+        } else {
+            values.put(field.name(), value.isObject() ? value.toString() : value.asString(""));
+        }
+    }
+
+    private void requireDeclared(List<Field> fields, String name) {
+        if (fields.stream().noneMatch(field -> field.name().equals(name))) {
+            throw new IllegalStateException(route.name() + " does not declare '" + name + "'");
+        }
+    }
+}

@@ -1,0 +1,14 @@
+package io.coffer.gateway.api.admin.route;
+
+/** The answer to a request that was refused or has failed. */
+public record Failure(FailureDetail error) {
+    /** What went wrong. */
+    public record FailureDetail(
+            @Meaning("For programs, such as NoSuchAccount.") String code,
+            @Meaning("For people.") String message,
+            @Meaning("Finds the request in the logs.") String requestId) {}
+
+    public static Failure of(AdminException e, String requestId) {
+        return new Failure(new FailureDetail(e.code(), String.valueOf(e.getMessage()), requestId));
+    }
+}

@@ -1,0 +1,46 @@
+package io.coffer.gateway.api.admin.route;
+
+/**
+ * A member of a request's body, or a parameter of its query.
+ *
+ * @param audited whether its value is written to the audit log. No value is unless its field says so
+ */
+public record Field(String name, Type type, boolean required, boolean audited, String meaning) {
+    /** What its value is. A document is a JSON object, or a string that holds one. Texts are an object of strings. */
+    public enum Type {
+        TEXT,
+        FLAG,
+        COUNT,
+        DOCUMENT,
+        TEXTS
+    }
+
+    public static Field text(String name, String meaning) {
+        return new Field(name, Type.TEXT, false, false, meaning);
+    }
+
+    public static Field flag(String name, String meaning) {
+        return new Field(name, Type.FLAG, false, true, meaning);
+    }
+
+    public static Field count(String name, String meaning) {
+        return new Field(name, Type.COUNT, false, true, meaning);
+    }
+
+    public static Field document(String name, String meaning) {
+        return new Field(name, Type.DOCUMENT, false, true, meaning);
+    }
+
+    public static Field texts(String name, String meaning) {
+        return new Field(name, Type.TEXTS, false, true, meaning);
+    }
+
+    /** A text that names something and is no secret, so that the audit log may hold it. */
+    public static Field name(String name, String meaning) {
+        return new Field(name, Type.TEXT, false, true, meaning);
+    }
+
+    public Field needed() {
+        return new Field(name, type, true, audited, meaning);
+    }
+}

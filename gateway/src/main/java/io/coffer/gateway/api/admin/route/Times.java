@@ -1,0 +1,58 @@
+package io.coffer.gateway.api.admin.route;
+
+import io.coffer.common.unit.Durations;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Locale;
+
+/** Times as the admin interface reads and writes them. */
+public final class Times {
+    private static final int DAY_LENGTH = "2030-01-31".length();
+
+    private Times() {}
+
+    public static String text(long millis) {
+        return Instant.ofEpochMilli(millis).toString();
+    }
+
+    /** A duration such as {@code 90d}. */
+    public static Duration duration(String name, String text, Duration otherwise) throws AdminException {
+        try {
+            return text.isEmpty() ? otherwise : Durations.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw AdminException.invalid("'" + name + "' must be a duration such as 30 min, 12 h or 90 d");
+        }
+    }
+
+    /** A time with its zone, the start of a day in UTC, or a duration from now. Empty stands for never, which is 0. */
+    public static long future(String name, String text, long nowMillis) throws AdminException {
+        if (text.isEmpty()) {
+            return 0;
+        }
+        String trimmed = text.strip().toUpperCase(Locale.ROOT);
+        long millis;
+        try {
+            if (!trimmed.contains("-")) {
+                millis = nowMillis + Durations.parse(trimmed).toMillis();
+            } else {
+                String time = trimmed.length() == DAY_LENGTH ? trimmed + "T00:00Z" : trimmed.replace(' ', 'T');
+                millis = OffsetDateTime.parse(time).toInstant().toEpochMilli();
+            }
+        } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
+            throw AdminException.invalid(
+                    "'" + name
+                            + "' must be a time such as 2030-01-31T12:00:00Z, a day such as 2030-01-31, or a duration such as 90d");
+        }
+        if (millis <= nowMillis) {
+            throw AdminException.invalid("'" + name + "' must lie in the future");
+        }
+        return millis;
+    }
+
+    /** Empty for 0, which stands for never. */
+    public static String textOrNever(long millis) {
+        return millis == 0 ? "" : text(millis);
+    }
+}

@@ -1,0 +1,103 @@
+package io.coffer.gateway.api.admin.storage;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Purge;
+import io.coffer.common.metadata.bucket.UsageReply;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Times;
+import java.util.List;
+import java.util.Map;
+
+/** The answers of the admin interface about buckets. */
+final class BucketJson {
+    private BucketJson() {}
+
+    record ListedPurge(
+            String bucket,
+            String ownerId,
+
+            @Meaning("RUNNING, or LOCKED when nothing but what is locked is left.")
+            String state,
+
+            @Meaning("Those that were deleted so far.") long versions,
+            long bytes,
+
+            @Meaning("Versions that stay because they are locked.")
+            long locked,
+
+            String begun) {
+        static ListedPurge of(Purge purge) {
+            return new ListedPurge(
+                    purge.bucket().qualifiedName(),
+                    purge.bucket().owner().value(),
+                    purge.ended() ? "LOCKED" : "RUNNING",
+                    purge.versions(),
+                    purge.bytes(),
+                    purge.kept(),
+                    Times.text(purge.begunMillis()));
+        }
+    }
+
+    record ListedBucket(
+            @Meaning("As its creator spelt it; TENANT:NAME if it is unique only in its tenant.")
+            String name,
+
+            String ownerId,
+
+            @Meaning("The name of the account; empty if it is gone.")
+            String owner,
+
+            String region,
+            String state,
+            String versioning,
+            String protection,
+            int partitions,
+            String created,
+
+            @Meaning(
+                    "The rule for its owner's new buckets that its name breaks; empty if none. The bucket is served all the same.")
+            String brokenRule) {
+        static ListedBucket of(Bucket bucket, Map<AccountId, String> names, String protection, String brokenRule) {
+            return new ListedBucket(
+                    bucket.qualifiedName(),
+                    bucket.owner().value(),
+                    names.getOrDefault(bucket.owner(), ""),
+                    bucket.region(),
+                    bucket.state().name(),
+                    bucket.versioning().name(),
+                    protection,
+                    bucket.partitions().size(),
+                    Times.text(bucket.createdMillis()),
+                    brokenRule);
+        }
+    }
+
+    record BucketUsage(
+            String bucket,
+            String ownerId,
+
+            @Meaning("The name of the account; empty if it is gone.")
+            String owner,
+
+            String protection,
+            long objects,
+            long versions,
+            long deleteMarkers,
+            long uploads,
+            long bytes) {
+        static BucketUsage of(
+                Bucket bucket, Map<AccountId, String> names, String protection, List<UsageReply> partitions) {
+            return new BucketUsage(
+                    bucket.qualifiedName(),
+                    bucket.owner().value(),
+                    names.getOrDefault(bucket.owner(), ""),
+                    protection,
+                    partitions.stream().mapToLong(UsageReply::objects).sum(),
+                    partitions.stream().mapToLong(UsageReply::versions).sum(),
+                    partitions.stream().mapToLong(UsageReply::deleteMarkers).sum(),
+                    partitions.stream().mapToLong(UsageReply::uploads).sum(),
+                    partitions.stream().mapToLong(UsageReply::bytes).sum());
+        }
+    }
+}

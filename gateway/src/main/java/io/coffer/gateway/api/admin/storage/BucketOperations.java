@@ -1,0 +1,148 @@
+package io.coffer.gateway.api.admin.storage;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.common.metadata.bucket.Purge;
+import io.coffer.gateway.access.settings.Holder;
+import io.coffer.gateway.access.settings.ProfileChanges;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.NamedBuckets;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.Scope;
+import io.coffer.gateway.api.admin.route.Suspensions;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.BucketNames;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Protections;
+import io.coffer.gateway.store.object.BucketLifecycle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Buckets and their usage in the admin interface. Thread-safe. */
+final class BucketOperations {
+    private final MetadataService metadata;
+    private final Reach reach;
+    private final NamedBuckets named;
+    private final Suspensions suspensions;
+    private final BucketLifecycle buckets;
+    private final Protections protections;
+    private final ProfileChanges profiles;
+
+    BucketOperations(AdminParts parts, Reach reach) {
+        this.metadata = parts.metadata();
+        this.reach = reach;
+        this.named = new NamedBuckets(parts, reach);
+        this.suspensions = new Suspensions(parts);
+        this.profiles = parts.profiles();
+        this.protections = parts.protections();
+        this.buckets = new BucketLifecycle(parts.metadata());
+    }
+
+    Page<BucketJson.ListedBucket> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        Page<Bucket> page = buckets(request);
+        Map<AccountId, String> names =
+                reach.names(request, page.items().stream().map(Bucket::owner));
+        boolean onlyMisnamed = request.switchedOn("misnamed");
+        List<BucketJson.ListedBucket> items = new ArrayList<>();
+        for (Bucket bucket : page.items()) {
+            Optional<String> broken = BucketNames.brokenRule(
+                    bucket.name(), profiles.ofAccount(bucket.owner()).get(Switch.BUCKET_NAMING));
+            if (!onlyMisnamed || broken.isPresent()) {
+                items.add(BucketJson.ListedBucket.of(bucket, names, protections.nameOf(bucket), broken.orElse("")));
+            }
+        }
+        return new Page<>(items, page.next());
+    }
+
+    /** Nothing when the bucket is gone; the purge when there was something in it that is being deleted. */
+    Optional<BucketJson.ListedPurge> delete(AdminRequest request)
+            throws AdminException, RefusedException, RequestException {
+        Bucket bucket = named.visible(request);
+        if (request.scope() != Scope.CLUSTER
+                && reach.owner(request, bucket.owner()).isEmpty()) {
+            throw AdminException.denied("the bucket belongs to another tenant");
+        }
+        suspensions.requireDeletable(bucket.owner(), request.scope());
+        boolean force = request.switchedOn("force");
+        try {
+            buckets.delete(bucket);
+            return Optional.empty();
+        } catch (RequestException e) {
+            if (e.error() != RequestError.BUCKET_NOT_EMPTY) {
+                throw e;
+            }
+            if (!force) {
+                throw new AdminException(
+                        409,
+                        e.error().code(),
+                        "the bucket isn't empty: it takes --force (force=true) to delete what is in it");
+            }
+        }
+        if (request.scope() != Scope.CLUSTER) {
+            profiles.show(new Holder.OfBucket(bucket)).switches().require(Switch.FORCE_DELETE);
+        }
+        buckets.purge(bucket);
+        return metadata.ask(new BucketQuery.ListPurges()).purges().stream()
+                .filter(purge -> purge.bucket().id().equals(bucket.id()))
+                .findFirst()
+                .map(BucketJson.ListedPurge::of);
+    }
+
+    Page<BucketJson.ListedPurge> purges(AdminRequest request) throws RefusedException, RequestException {
+        List<Purge> purges = metadata.ask(new BucketQuery.ListPurges()).purges();
+        Map<AccountId, String> owners =
+                reach.names(request, purges.stream().map(purge -> purge.bucket().owner()));
+        return Page.all(purges.stream()
+                .filter(purge -> request.scope() == Scope.CLUSTER
+                        || owners.containsKey(purge.bucket().owner()))
+                .map(BucketJson.ListedPurge::of)
+                .toList());
+    }
+
+    Page<BucketJson.BucketUsage> usage(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        Page<Bucket> page = buckets(request);
+        Map<AccountId, String> names =
+                reach.names(request, page.items().stream().map(Bucket::owner));
+        List<BucketJson.BucketUsage> items = new ArrayList<>();
+        for (Bucket bucket : page.items()) {
+            if (bucket.state() == Bucket.State.ACTIVE) {
+                items.add(BucketJson.BucketUsage.of(bucket, names, protections.nameOf(bucket), metadata.usage(bucket)));
+            }
+        }
+        return new Page<>(items, page.next());
+    }
+
+    private Page<Bucket> buckets(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        String prefix = request.parameter("prefix");
+        String owner = request.parameter("account");
+        if (owner.isEmpty() && request.scope() == Scope.TENANT) {
+            return reach.acrossTenant(
+                    request,
+                    request.parameter("after"),
+                    (account, after, limit) -> buckets(account.id(), prefix, after, limit));
+        }
+        return buckets(
+                owner.isEmpty() ? null : reach.account(request, owner).id(),
+                prefix,
+                request.parameter("after"),
+                request.limit());
+    }
+
+    private Page<Bucket> buckets(@Nullable AccountId owner, String prefix, String after, int limit)
+            throws RefusedException, RequestException {
+        BucketsReply page = metadata.ask(new BucketQuery.ListBuckets(owner, prefix, after, "", limit));
+        return Page.of(
+                page.buckets(), page.truncated() ? page.buckets().getLast().qualifiedName() : "");
+    }
+}

@@ -1,0 +1,94 @@
+package io.coffer.gateway.api.admin.storage;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.unit.DataSize;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.plan.Losses;
+import io.coffer.gateway.feature.plan.ProtectionPlan;
+import io.coffer.gateway.feature.plan.ProtectionPlan.Outlook;
+import io.coffer.gateway.store.metadata.Protections;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The plan of a protection policy in the admin interface. It changes nothing. Thread-safe. */
+final class PlanOperations {
+    /** A model is not more exact than two digits. */
+    private static final MathContext MODEL_DIGITS = new MathContext(2);
+
+    private final Protections protections;
+
+    PlanOperations(Protections protections) {
+        this.protections = protections;
+    }
+
+    /** The members behind {@code lacks} are left out unless the cluster satisfies the policy. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Plan(
+            String large,
+            String small,
+            String smallBelow,
+            String across,
+            String sites,
+            boolean satisfied,
+            @Meaning("What the cluster is too small for.") List<String> lacks,
+            @Nullable String rule,
+            @Nullable Long diskBytes,
+            @Nullable Long usableBytes,
+            @Nullable Long freeBytes,
+            @Nullable Integer metadataMembers,
+            @Nullable Long rebuildSeconds,
+
+            @Meaning("The modelled probability that one object is lost within a year.") @Nullable
+            Double annualLoss,
+
+            @Nullable Integer nines,
+            @Nullable String leastDurable,
+            @Nullable List<Losses> losses,
+            @Nullable List<String> notes) {}
+
+    Plan ofName(AdminRequest request) throws AdminException, RequestException {
+        ClusterMap map = protections.currentMap();
+        return document(map, ProtectionOperations.find(map, request.path("policy")));
+    }
+
+    Plan ofDefinition(AdminRequest request) throws AdminException, RequestException {
+        ClusterMap map = protections.currentMap();
+        ProtectionPolicy policy = PolicyDefinition.read(request, "planned", protections.configured());
+        PolicyDefinition.requireSitesExist(map, policy);
+        return document(map, policy);
+    }
+
+    private Plan document(ClusterMap map, ProtectionPolicy policy) {
+        ProtectionPlan plan = ProtectionPlan.of(map, policy, protections.configured());
+        Optional<Outlook> outlook = plan.outlook();
+        return new Plan(
+                policy.large().toString(),
+                policy.small().toString(),
+                DataSize.ofBytes(policy.smallBelow()).toString(),
+                Objects.toString(policy.across(), ""),
+                policy.sites().toString(),
+                plan.lacks().isEmpty(),
+                plan.lacks(),
+                outlook.map(Outlook::rule).orElse(null),
+                outlook.map(Outlook::diskBytes).orElse(null),
+                outlook.map(one -> one.space().total()).orElse(null),
+                outlook.map(one -> one.space().free()).orElse(null),
+                outlook.map(Outlook::metadataMembers).orElse(null),
+                outlook.map(Outlook::rebuildSeconds).orElse(null),
+                outlook.map(one -> new BigDecimal(one.annualLoss(), MODEL_DIGITS).doubleValue())
+                        .orElse(null),
+                outlook.map(one -> (int) -Math.log10(one.annualLoss())).orElse(null),
+                outlook.map(Outlook::leastDurable).orElse(null),
+                outlook.map(Outlook::losses).orElse(null),
+                outlook.map(Outlook::notes).orElse(null));
+    }
+}

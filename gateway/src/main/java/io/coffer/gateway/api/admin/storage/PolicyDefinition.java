@@ -1,0 +1,77 @@
+package io.coffer.gateway.api.admin.storage;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.FailureDomain;
+import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Sites;
+import io.coffer.common.unit.DataSize;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Reads the definition of a protection policy from the body of an admin request, and fills in what it leaves out. */
+final class PolicyDefinition {
+    /** For a policy of copies that names another scheme for small objects, and no size. */
+    private static final DataSize SMALL_BELOW = DataSize.ofKiB(128);
+
+    /** Objects are cut into extents of this size, and the scheme is chosen by an extent's length. */
+    private static final DataSize MAX_SMALL_BELOW = DataSize.ofMiB(64);
+
+    private PolicyDefinition() {}
+
+    /** @param configured the scheme of large objects if the request names none */
+    static ProtectionPolicy read(AdminRequest request, String name, String configured) throws AdminException {
+        ProtectionScheme large =
+                field(request, "large", ProtectionScheme::parse).orElseGet(() -> ProtectionScheme.parse(configured));
+        ProtectionPolicy standard = ProtectionPolicy.of(large);
+        ProtectionScheme small =
+                field(request, "small", ProtectionScheme::parse).orElse(standard.small());
+        long smallBelow = field(request, "smallBelow", DataSize::parse)
+                .map(DataSize::bytes)
+                .orElse(
+                        standard.smallBelow() == 0 && !small.equals(large)
+                                ? SMALL_BELOW.bytes()
+                                : standard.smallBelow());
+        if (smallBelow > MAX_SMALL_BELOW.bytes()) {
+            throw AdminException.invalid("'smallBelow' must be at most " + MAX_SMALL_BELOW);
+        }
+        return new ProtectionPolicy(
+                name,
+                large,
+                small,
+                smallBelow,
+                field(request, "across", FailureDomain::parse).orElse(null),
+                field(request, "sites", Sites::parse).orElse(Sites.ANY));
+    }
+
+    /** A policy never changes, so a misspelt site would be missing from it for good. */
+    static void requireSitesExist(ClusterMap map, ProtectionPolicy policy) throws AdminException {
+        Set<String> present = map.nodes().values().stream()
+                .filter(node -> node.role() == Node.Role.DATASERVER)
+                .map(node -> FailureDomains.name(FailureDomain.SITE, node))
+                .collect(Collectors.toCollection(TreeSet::new));
+        for (String site : policy.sites().names()) {
+            if (!present.contains(site)) {
+                throw AdminException.invalid("'sites': no dataserver is in site '" + site + "'; the sites are "
+                        + String.join(", ", present));
+            }
+        }
+    }
+
+    private static <T> Optional<T> field(AdminRequest request, String name, Function<String, T> parser)
+            throws AdminException {
+        String text = request.optional(name);
+        try {
+            return text.isBlank() ? Optional.empty() : Optional.of(parser.apply(text));
+        } catch (IllegalArgumentException e) {
+            throw AdminException.invalid("'" + name + "': " + e.getMessage());
+        }
+    }
+}

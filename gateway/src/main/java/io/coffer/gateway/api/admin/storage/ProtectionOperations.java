@@ -1,0 +1,217 @@
+package io.coffer.gateway.api.admin.storage;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.PolicyNames;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.DefaultPoliciesReply;
+import io.coffer.common.metadata.bucket.ProtectionCommand;
+import io.coffer.common.unit.DataSize;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Protections;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Protection policies and their defaults in the admin interface. Thread-safe. */
+final class ProtectionOperations {
+    private final MetadataService metadata;
+    private final Protections protections;
+    private final Reach reach;
+
+    ProtectionOperations(AdminParts parts, Reach reach) {
+        this.metadata = parts.metadata();
+        this.protections = parts.protections();
+        this.reach = reach;
+    }
+
+    record ListedProtection(
+            String name,
+            String large,
+            String small,
+            String smallBelow,
+
+            @Meaning("Empty for the widest failure domains of which the cluster has enough.")
+            String across,
+
+            @Meaning(
+                    "The sites outside which no byte of its objects is stored, with commas between them; empty for any.")
+            String sites,
+
+            @Meaning("The word cluster, and the accounts whose new buckets get it.")
+            List<String> defaultFor,
+
+            @Meaning("The volumes that take its new extents.")
+            long volumes,
+
+            @Meaning("What the cluster is too small for now; empty if nothing.")
+            String lacks) {}
+
+    record Defaults(
+            @Meaning("What new buckets get unless their account has a default.")
+            String policy,
+
+            @Meaning("What they get if no default is set, and what buckets from before policies have.")
+            String configured,
+
+            List<AccountDefault> accounts) {}
+
+    record AccountDefault(String accountId, String name, String policy) {}
+
+    ListedProtection create(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        String name = name(request.required("name"), PolicyNames::ofNewPolicy);
+        ProtectionPolicy policy = PolicyDefinition.read(request, name, protections.configured());
+        requireOffered();
+        ClusterMap map = protections.currentMap();
+        if (!policy.sites().isAny() && !map.policies().containsKey(name)) {
+            requireVersion(KnownVersions.PROFILES, "policies for some sites");
+            PolicyDefinition.requireSitesExist(map, policy);
+        }
+        requirePossible(map, policy);
+        metadata.tell(new ProtectionCommand.CreatePolicy(policy));
+        protections.awaitVolumes(name);
+        return listed(protections.currentMap(), policy, readDefaults(request));
+    }
+
+    Page<ListedProtection> list(AdminRequest request) throws RefusedException, RequestException {
+        ClusterMap map = protections.currentMap();
+        Defaults defaults = readDefaults(request);
+        Map<String, ProtectionPolicy> policies = new TreeMap<>(map.policies());
+        map.policy(protections.configured()).ifPresent(policy -> policies.put(policy.name(), policy));
+        return Page.all(policies.values().stream()
+                .map(policy -> listed(map, policy, defaults))
+                .toList());
+    }
+
+    ListedProtection show(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        ClusterMap map = protections.currentMap();
+        return listed(map, find(map, request.path("policy")), readDefaults(request));
+    }
+
+    void delete(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        ClusterMap map = protections.currentMap();
+        String name = find(map, request.path("policy")).name();
+        if (name.equals(protections.configured())) {
+            throw AdminException.of(new RefusedException(Refusal.POLICY_IN_USE, "the store is configured with it"));
+        }
+        // A built-in policy that nobody has named is not stored, so there is nothing to do.
+        if (map.policies().containsKey(name)) {
+            metadata.tell(new ProtectionCommand.DeletePolicy(name));
+        }
+    }
+
+    Defaults defaults(AdminRequest request) throws RefusedException, RequestException {
+        return readDefaults(request);
+    }
+
+    void setDefault(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        AccountId account = account(request, request.optional("account"));
+        String typed = request.required("policy");
+        requireOffered();
+        ClusterMap map = protections.currentMap();
+        ProtectionPolicy policy = find(map, typed);
+        requirePossible(map, policy);
+        metadata.tell(new ProtectionCommand.SetDefaultPolicy(account, policy.name()));
+        protections.awaitVolumes(policy.name());
+    }
+
+    void unsetDefault(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        AccountId account = account(request, request.parameter("account"));
+        if (protections.areOffered()) {
+            metadata.tell(new ProtectionCommand.SetDefaultPolicy(account, ""));
+        }
+    }
+
+    private @Nullable AccountId account(AdminRequest request, String named)
+            throws AdminException, RefusedException, RequestException {
+        return named.isEmpty() ? null : reach.account(request, named).id();
+    }
+
+    static ProtectionPolicy find(ClusterMap map, String typed) throws AdminException {
+        String name = name(typed, PolicyNames::normalize);
+        return map.policy(name).orElseThrow(() -> AdminException.noSuchPolicy(name));
+    }
+
+    private static String name(String typed, UnaryOperator<String> reader) throws AdminException {
+        try {
+            return reader.apply(typed);
+        } catch (IllegalArgumentException e) {
+            throw AdminException.invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void requireOffered() throws AdminException, RequestException {
+        requireVersion(KnownVersions.ERASURE_CODES, "protection policies");
+    }
+
+    private void requireVersion(int version, String what) throws AdminException, RequestException {
+        if (!metadata.hasReached(version)) {
+            throw new AdminException(
+                    409,
+                    "UpgradeUnfinished",
+                    what + " need version " + version
+                            + " of the cluster: finish the upgrade with 'coffer admin upgrade finish'");
+        }
+    }
+
+    private void requirePossible(ClusterMap map, ProtectionPolicy policy) throws AdminException {
+        Optional<String> obstacle = protections.obstacle(map, policy);
+        if (obstacle.isPresent()) {
+            throw new AdminException(409, "ClusterTooSmall", "the cluster is too small: " + obstacle.get());
+        }
+    }
+
+    private Defaults readDefaults(AdminRequest request) throws RefusedException, RequestException {
+        DefaultPoliciesReply stored = protections.areOffered()
+                ? metadata.ask(new BucketQuery.GetDefaultPolicies())
+                : DefaultPoliciesReply.NONE;
+        Map<AccountId, String> names = reach.names(request, stored.accounts().keySet().stream());
+        return new Defaults(
+                stored.cluster().isEmpty() ? protections.configured() : stored.cluster(),
+                protections.configured(),
+                stored.accounts().entrySet().stream()
+                        .map(one -> new AccountDefault(
+                                one.getKey().value(), names.getOrDefault(one.getKey(), ""), one.getValue()))
+                        .sorted(Comparator.comparing(AccountDefault::name))
+                        .toList());
+    }
+
+    private static ListedProtection listed(ClusterMap map, ProtectionPolicy policy, Defaults defaults) {
+        List<String> defaultFor = new ArrayList<>();
+        if (defaults.policy().equals(policy.name())) {
+            defaultFor.add("cluster");
+        }
+        defaults.accounts().stream()
+                .filter(account -> account.policy().equals(policy.name()))
+                .forEach(account -> defaultFor.add("account " + account.name()));
+        return new ListedProtection(
+                policy.name(),
+                policy.large().toString(),
+                policy.small().toString(),
+                DataSize.ofBytes(policy.smallBelow()).toString(),
+                Objects.toString(policy.across(), ""),
+                policy.sites().toString(),
+                defaultFor,
+                policy.kinds().stream()
+                        .mapToLong(kind -> Protections.openVolumes(map, kind))
+                        .sum(),
+                Protections.lacks(map, policy).orElse(""));
+    }
+}

@@ -1,0 +1,189 @@
+package io.coffer.gateway.api.admin.storage;
+
+import static io.coffer.gateway.api.admin.route.Access.FULL;
+import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
+import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
+import static io.coffer.gateway.api.admin.route.Route.route;
+
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.Route;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The routes for what is stored, and how. Only FULL operators change the key store, which decides who can read encrypted objects. */
+public final class StorageRoutes {
+    private StorageRoutes() {}
+
+    public static List<Route> of(AdminParts parts, Reach reach) {
+        return Stream.of(
+                        buckets(new BucketOperations(parts, reach)),
+                        new WebsiteRoutes(parts, reach).all(),
+                        protection(new ProtectionOperations(parts, reach), new PlanOperations(parts.protections())),
+                        keyStore(new MasterKeyOperations(parts, reach)))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Route> buckets(BucketOperations buckets) {
+        Field[] narrowing = {
+            Field.text("prefix", "Only buckets whose names begin so."),
+            Field.name("account", "Only the buckets of this account.")
+        };
+        return List.of(
+                route(
+                                "ListBuckets",
+                                "GET buckets",
+                                READ_ONLY.orTenantAdmin(),
+                                "The buckets, by name; for the administrator of a tenant, by account and name.")
+                        .paged()
+                        .query(narrowing)
+                        .query(
+                                Field.flag(
+                                        "misnamed",
+                                        "Only buckets whose names break the rules that are now in force for their owners. A page may be empty before the last."))
+                        .lists(BucketJson.ListedBucket.class, buckets::list),
+                route("GetUsage", "GET usage", READ_ONLY.orTenantAdmin(), "What each bucket holds.")
+                        .paged()
+                        .query(narrowing)
+                        .lists(BucketJson.BucketUsage.class, buckets::usage),
+                route(
+                                "DeleteBucket",
+                                "DELETE buckets/{bucket}",
+                                FULL.orTenantAdmin(),
+                                "Deletes a bucket of any account. 409 BucketNotEmpty without force. Answers the purge while one is under way.")
+                        .query(Field.flag(
+                                "force", "Also deletes what is in it, in the background, but for locked versions."))
+                        .mayAnswer(BucketJson.ListedPurge.class, buckets::delete),
+                route(
+                                "ListPurges",
+                                "GET purges",
+                                READ_ONLY.orTenantAdmin(),
+                                "The buckets that are being deleted with all that is in them.")
+                        .lists(BucketJson.ListedPurge.class, buckets::purges));
+    }
+
+    private static List<Route> protection(ProtectionOperations protection, PlanOperations plans) {
+        Field[] definition = {
+            Field.name("large", "The scheme of large objects, such as ec-4+2."),
+            Field.name("small", "The scheme of small objects."),
+            Field.name("smallBelow", "The size below which an object is small."),
+            Field.name("across", "The failure domain across which members are spread."),
+            Field.name("sites", "The sites outside which no byte of its objects is stored, with commas between them.")
+        };
+        Field account = Field.name("account", "The default of this account, and not of the cluster.");
+        return List.of(
+                route(
+                                "ListProtectionPolicies",
+                                "GET protection/policies",
+                                READ_ONLY,
+                                "The configured scheme, the defined policies, and the schemes that buckets or defaults have named.")
+                        .lists(ProtectionOperations.ListedProtection.class, protection::list),
+                route(
+                                "CreateProtectionPolicy",
+                                "POST protection/policies",
+                                OPERATIONS,
+                                "Defines a protection policy. 409 PolicyExists if the name has another definition, 409 ClusterTooSmall with what is missing.")
+                        .body(Field.name("name", "Of the policy.").needed())
+                        .body(definition)
+                        .answers(ProtectionOperations.ListedProtection.class, protection::create),
+                route(
+                                "GetProtectionPolicy",
+                                "GET protection/policies/{policy}",
+                                READ_ONLY,
+                                "One protection policy. Write the + of a scheme as %2B.")
+                        .answers(ProtectionOperations.ListedProtection.class, protection::show),
+                route(
+                                "DeleteProtectionPolicy",
+                                "DELETE protection/policies/{policy}",
+                                OPERATIONS,
+                                "Deletes a protection policy. 409 PolicyInUse while a bucket, a default or the configuration names it.")
+                        .does(protection::delete),
+                route(
+                                "GetProtectionPlan",
+                                "GET protection/policies/{policy}/plan",
+                                READ_ONLY,
+                                "What a protection policy gives in this cluster.")
+                        .answers(PlanOperations.Plan.class, plans::ofName),
+                route(
+                                "PlanProtection",
+                                "POST protection/plan",
+                                READ_ONLY,
+                                "What a protection policy that is not defined would give.")
+                        .changingNothing()
+                        .body(Field.name("name", "It is ignored."))
+                        .body(definition)
+                        .answers(PlanOperations.Plan.class, plans::ofDefinition),
+                route(
+                                "GetDefaultProtection",
+                                "GET protection/default",
+                                READ_ONLY,
+                                "The protection policies of new buckets.")
+                        .answers(ProtectionOperations.Defaults.class, protection::defaults),
+                route(
+                                "PutDefaultProtection",
+                                "PUT protection/default",
+                                OPERATIONS,
+                                "Sets the protection policy of new buckets.")
+                        .body(
+                                Field.name("policy", "A protection policy or a scheme.")
+                                        .needed(),
+                                account)
+                        .lenient()
+                        .does(protection::setDefault),
+                route("DeleteDefaultProtection", "DELETE protection/default", OPERATIONS, "Takes a default back.")
+                        .query(account)
+                        .does(protection::unsetDefault));
+    }
+
+    private static List<Route> keyStore(MasterKeyOperations keys) {
+        return List.of(
+                route("ListMasterKeys", "GET kms/keys", READ_ONLY, "The keys of the key store, without their material.")
+                        .lists(MasterKeyOperations.ListedMasterKey.class, keys::list),
+                route(
+                                "CreateMasterKey",
+                                "POST kms/keys",
+                                FULL,
+                                "Makes a key in the key store. 409 NoRootKey where none is configured.")
+                        .body(
+                                Field.name("alias", "Another name for it."),
+                                Field.text("description", "For people."),
+                                Field.name("account", "Its owner. Default: the caller's account."))
+                        .lenient()
+                        .answers(MasterKeyOperations.ListedMasterKey.class, keys::create),
+                route("RotateMasterKey", "POST kms/keys/{keyId}/rotate", FULL, "Gives a key another version.")
+                        .answers(MasterKeyOperations.ListedMasterKey.class, keys::rotate),
+                route(
+                                "ShareMasterKey",
+                                "POST kms/keys/{keyId}/share",
+                                FULL,
+                                "Replaces those whom a key serves beside its own account. 409 BuiltInKey for the key of SSE-S3.")
+                        .body(Field.name(
+                                "users", "Accounts with commas between them, every-account, anybody, or nothing."))
+                        .lenient()
+                        .answers(MasterKeyOperations.ListedMasterKey.class, keys::share),
+                route("EnableMasterKey", "POST kms/keys/{keyId}/enable", FULL, "Makes a key usable again.")
+                        .does(keys::enable),
+                route(
+                                "DisableMasterKey",
+                                "POST kms/keys/{keyId}/disable",
+                                FULL,
+                                "Makes what a key has encrypted unreadable within a second. 409 BuiltInKey for built-in keys.")
+                        .does(keys::disable),
+                route(
+                                "RewrapDataKeys",
+                                "POST kms/keys/{keyId}/rewrap",
+                                FULL,
+                                "Begins to wrap the data keys of earlier versions anew. 400 for a key that is disabled or has one version.")
+                        .answers(MasterKeyOperations.Rewrap.class, keys::rewrapData),
+                route("ListRewraps", "GET kms/rewraps", READ_ONLY, "How far the wrapping of data keys is.")
+                        .lists(MasterKeyOperations.Rewrap.class, keys::rewraps),
+                route(
+                                "RewrapMasterKeys",
+                                "POST kms/rewrap",
+                                FULL,
+                                "Wraps all keys with the current root key. 503 RootKeyUnavailable while Vault does not answer.")
+                        .answers(MasterKeyOperations.Rewrapped.class, keys::rewrap));
+    }
+}

@@ -1,0 +1,72 @@
+package io.coffer.gateway.api.iam;
+
+import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.api.iam.query.QueryAction;
+import io.coffer.gateway.api.iam.query.QueryApi;
+import io.coffer.gateway.api.iam.query.QueryCall;
+import io.coffer.gateway.api.iam.query.QueryResult;
+import io.coffer.gateway.core.error.RequestException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The table of IAM's actions. {@code docs/protocol/iam.md} lists them. */
+public final class IamActions {
+    private final Identities identities;
+    private final List<QueryAction> actions = new ArrayList<>();
+
+    /** An action. It must authorise the call before it reveals or changes anything. */
+    @FunctionalInterface
+    interface Handler {
+        QueryResult run(IamCall call) throws RequestException;
+    }
+
+    /** An action without a result. */
+    @FunctionalInterface
+    interface Command {
+        void run(IamCall call) throws RequestException;
+    }
+
+    private IamActions(Identities identities) {
+        this.identities = identities;
+    }
+
+    public static QueryApi of(Identities identities, OwnBucketPolicies buckets) {
+        IamActions table = new IamActions(identities);
+        UserActions.offer(table);
+        GroupActions.offer(table);
+        RoleActions.offer(table);
+        KeyActions.offer(table);
+        LoginActions.offer(table);
+        PolicyActions.offer(table);
+        PermissionActions.offer(table);
+        TagActions.offer(table);
+        ProviderActions.offer(table);
+        AccountActions.offer(table);
+        SimulationActions.offer(table, buckets);
+        return QueryApi.iam(table.actions);
+    }
+
+    void read(String name, Handler handler) {
+        actions.add(QueryAction.reading(name, call -> run(call, handler)));
+    }
+
+    void changeWithResult(String name, Handler handler) {
+        actions.add(QueryAction.changing(name, call -> run(call, handler)));
+    }
+
+    void change(String name, Command command) {
+        changeWithResult(name, call -> {
+            command.run(call);
+            return QueryResult.NONE;
+        });
+    }
+
+    private QueryResult run(QueryCall query, Handler handler) throws RequestException {
+        IamCall call = new IamCall(query, identities);
+        QueryResult result = handler.run(call);
+        if (!call.isAuthorised()) {
+            throw new IllegalStateException(query.action() + " did not ask for permission");
+        }
+        return result;
+    }
+}

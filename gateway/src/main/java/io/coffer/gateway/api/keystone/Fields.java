@@ -1,0 +1,79 @@
+package io.coffer.gateway.api.keystone;
+
+import io.coffer.gateway.core.http.RequestBody;
+import io.coffer.gateway.core.json.Json;
+import io.coffer.gateway.core.json.JsonException;
+import io.coffer.gateway.core.json.JsonReader;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
+/**
+ * An object in the JSON body of a request. Members that nobody asks for are ignored, and so are those that are null, as in Keystone.
+ *
+ * @param name what error messages call the object
+ */
+record Fields(String name, Map<String, Json> members) {
+    private static final int MAX_BODY_BYTES = 16 << 10;
+
+    /** Reads a body as JSON whatever its Content-Type says, because curl calls everything a form. */
+    static Fields read(RequestBody body) throws KeystoneException, IOException {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
+            if (all.size() + piece.remaining() > MAX_BODY_BYTES) {
+                throw new KeystoneException(413, "RequestEntityTooLarge", "Request is too large.");
+            }
+            byte[] bytes = new byte[piece.remaining()];
+            piece.get(bytes);
+            all.writeBytes(bytes);
+        }
+        try {
+            String text = all.toString(StandardCharsets.UTF_8);
+            if (JsonReader.read(text.startsWith("\uFEFF") ? text.substring(1) : text) instanceof Json.Members object) {
+                return new Fields("request body", object.members());
+            }
+        } catch (JsonException e) {
+            // The reader's message may quote a password.
+        }
+        throw KeystoneException.missing("valid JSON", "request body");
+    }
+
+    boolean has(String member) {
+        return members.containsKey(member) && !(members.get(member) instanceof Json.Nothing);
+    }
+
+    Fields object(String member) throws KeystoneException {
+        if (members.get(member) instanceof Json.Members object) {
+            return new Fields(member, object.members());
+        }
+        throw KeystoneException.missing(member, name);
+    }
+
+    /** A text that must be there and must not be empty. */
+    String text(String member) throws KeystoneException {
+        String text = optionalText(member);
+        if (text.isEmpty()) {
+            throw KeystoneException.missing(member, name);
+        }
+        return text;
+    }
+
+    /** Empty if the member is missing. A number counts as its digits, because the id of an account looks like one. */
+    String optionalText(String member) throws KeystoneException {
+        return switch (members.get(member)) {
+            case null -> "";
+            case Json.Nothing _ -> "";
+            case Json.Text text -> text.value();
+            case Json.Numeral number -> number.literal();
+            case Json.Members _, Json.Items _, Json.Flag _ -> throw KeystoneException.missing(member, name);
+        };
+    }
+
+    /** It may hold a password. */
+    @Override
+    public String toString() {
+        return "Fields[" + name + "]";
+    }
+}

@@ -1,0 +1,184 @@
+package io.coffer.gateway.api.s3;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.access.share.DocumentMemory;
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.access.share.PolicyMemory;
+import io.coffer.gateway.access.share.RequestPlaces;
+import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.access.share.UploadPlaces;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.BodyTransfer;
+import io.coffer.gateway.core.sender.Identity;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Bounds how many requests are under way. Requests that only wait for their clients have places of their own, so that slow clients never
+ * take the places of requests that could be worked on. No tenant can take all places of any kind. Thread-safe.
+ */
+final class Admission {
+    /** Of as many requests at once, one may be a form whose sender isn't known yet: anybody can send those, and take long over it. */
+    private static final int REQUESTS_PER_FORM = 16;
+
+    /** Downloads are bounded by the connections and by the buffers, of which each gets less when there are many. */
+    private static final int DOWNLOADS_PER_REQUEST = 2;
+
+    private final Semaphore work;
+
+    /** The same places as {@link #work}, divided among tenants once the sender of a request is known. */
+    private final RequestPlaces workOfSenders;
+
+    private final UploadPlaces forms;
+    private final UploadPlaces uploads;
+    private final RequestPlaces downloads;
+    private final Shares shares;
+
+    /** @param requests that are worked on at once */
+    Admission(int requests, Shares shares, RequestPlaces.Owners owners) {
+        this.shares = shares;
+        this.work = new Semaphore(requests);
+        this.workOfSenders = new RequestPlaces(requests, owners);
+        this.uploads = new UploadPlaces(requests);
+        this.forms = new UploadPlaces(Math.max(1, requests / REQUESTS_PER_FORM));
+        this.downloads = new RequestPlaces(DOWNLOADS_PER_REQUEST * requests, owners);
+    }
+
+    /** Requests that may still begin. */
+    int available() {
+        return work.availablePermits();
+    }
+
+    /** Whether there is hardly a place left for another download. */
+    boolean isShortOfDownloads() {
+        return downloads.isShort();
+    }
+
+    /** For a request that has just come, and has no place yet. */
+    Place arrive(BodyTransfer body) {
+        return new Place(body);
+    }
+
+    /** One request's place. Used by its thread. */
+    final class Place implements AutoCloseable {
+        private final BodyTransfer body;
+
+        private boolean working;
+        private @Nullable UploadPlaces receivingIn;
+
+        /** A place in {@link #workOfSenders} or {@link #downloads}. */
+        private RequestPlaces.Place share = RequestPlaces.Place.NONE;
+
+        private RequestPlaces.Place connection = RequestPlaces.Place.NONE;
+        private Identity sender = Identity.ANONYMOUS;
+        private @Nullable Bucket bucket;
+
+        private DocumentMemory.@Nullable Share memory;
+        private PolicyMemory.Lease ofSender = PolicyMemory.Lease.NONE;
+
+        private Place(BodyTransfer body) {
+            this.body = body;
+        }
+
+        /** The request is worked on from now on. */
+        void work() throws RequestException {
+            if (!work.tryAcquire()) {
+                throw new RequestException(RequestError.SLOW_DOWN);
+            }
+            leave();
+            working = true;
+        }
+
+        /** The request keeps the policies of its sender in memory from now on. */
+        void sentBy(Identity sender) throws RequestException {
+            PolicyMemory.Lease before = ofSender;
+            ofSender = shares.policies().hold(sender);
+            before.close();
+            this.sender = sender;
+        }
+
+        /** The request counts towards its sender's share from now on. An anonymous request counts for the owner of the bucket. */
+        void isFor(@Nullable Bucket bucket) throws RequestException {
+            this.bucket = bucket;
+            leaveConnection();
+            connection = shares.connections().take(sender, bucket);
+            if (working) {
+                leaveShare();
+                share = workOfSenders.take(sender, bucket);
+            }
+        }
+
+        /** The request's client sends the fields of a form, which say who it is. */
+        void readForm() throws RequestException {
+            moveTo(forms);
+        }
+
+        /**
+         * The request's body is about to be read. If some of it is still to come, the request counts as an upload until it is answered, so
+         * that it is never refused for want of a place after the client has sent everything.
+         */
+        void upload() throws RequestException {
+            if (!body.isComplete()) {
+                moveTo(uploads);
+            }
+        }
+
+        /** The request's client takes an object. */
+        void download() throws RequestException {
+            RequestPlaces.Place next = downloads.take(sender, bucket);
+            leave();
+            share = next;
+        }
+
+        private void moveTo(UploadPlaces next) throws RequestException {
+            if (next == receivingIn) {
+                return;
+            }
+            if (!next.tryEnter(body, Party.of(sender, bucket))) {
+                throw new RequestException(RequestError.SLOW_DOWN);
+            }
+            leave();
+            receivingIn = next;
+        }
+
+        /** Takes over the memory of the request's document, and gives back any that was held before. */
+        void holds(DocumentMemory.@Nullable Share document) {
+            if (memory != null) {
+                memory.close();
+            }
+            memory = document;
+        }
+
+        @Override
+        public void close() {
+            leave();
+            leaveConnection();
+            holds(null);
+            ofSender.close();
+            ofSender = PolicyMemory.Lease.NONE;
+        }
+
+        private void leave() {
+            if (receivingIn != null) {
+                receivingIn.leave(body);
+                receivingIn = null;
+            }
+            if (working) {
+                working = false;
+                work.release();
+            }
+            leaveShare();
+        }
+
+        private void leaveConnection() {
+            connection.close();
+            connection = RequestPlaces.Place.NONE;
+        }
+
+        private void leaveShare() {
+            share.close();
+            share = RequestPlaces.Place.NONE;
+        }
+    }
+}

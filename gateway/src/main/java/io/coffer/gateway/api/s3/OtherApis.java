@@ -1,0 +1,78 @@
+package io.coffer.gateway.api.s3;
+
+import io.coffer.gateway.access.request.QueryParameters;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.api.s3.operation.bucket.ResourceTags;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.host.HostMatch;
+import java.util.Map;
+import java.util.Objects;
+
+/** Recognises the requests of other APIs that arrive at the S3 address and look like S3, so that none is taken for an S3 operation. */
+final class OtherApis {
+    private static final String CONTROL = "/v20180820/";
+    private static final String BUCKET_TAGS = CONTROL + "tags/arn:aws:s3:::";
+    private static final String REPLICATION = "MinIO's control of replication";
+
+    /** Parameters of the service and of buckets. Without its parameter, such a request would list, create or delete a bucket. */
+    private static final Map<String, String> ON_BUCKETS = Map.of(
+            "events",
+            "MinIO's stream of events",
+            "replication-check",
+            REPLICATION,
+            "replication-metrics",
+            REPLICATION,
+            "replication-reset",
+            REPLICATION,
+            "replication-reset-status",
+            REPLICATION,
+            "mdsearch",
+            "Ceph's search of metadata",
+            "usage",
+            "Ceph's report of usage",
+            "searchmetadata",
+            "Dell ECS's search of metadata");
+
+    private static final Map<String, String> ON_OBJECTS = Map.of("lambdaArn", "MinIO's transformation of objects");
+
+    private OtherApis() {}
+
+    /**
+     * Marks a call of S3 Control. Its path alone could be an object in a bucket named {@code v20180820}, but no client of S3 sends its headers.
+     * The target is the bucket whose tags are meant, and the service for any other call.
+     */
+    static Request recognize(Request parsed) {
+        String path = parsed.path();
+        if (!path.startsWith(CONTROL)) {
+            return parsed;
+        }
+        String account = parsed.headers().first(ResourceTags.ACCOUNT);
+        if (account == null && !parsed.headers().contains("x-amz-outpost-id")) {
+            return parsed;
+        }
+        Target target = path.startsWith(BUCKET_TAGS)
+                ? new Target.BucketTarget(path.substring(BUCKET_TAGS.length()))
+                : new Target.Service();
+        // Clients put the account before the host name, where a template may take it for a bucket or a tenant.
+        HostMatch host = parsed.hostMatch();
+        String tenant = Objects.equals(host.tenant(), account) ? null : host.tenant();
+        return parsed.asControlCall(target, new HostMatch(HostMatch.Kind.S3, null, host.region(), tenant));
+    }
+
+    /** NotImplemented for an API that is missing here. This comes before authentication, because such an API may sign by rules of its own. */
+    static void refuseMissing(Request parsed) throws RequestException {
+        if (parsed.isControlCall() && parsed.target() instanceof Target.Service) {
+            throw new RequestException(
+                    RequestError.NOT_IMPLEMENTED, "Of S3 Control, this server offers only the tags of buckets.");
+        }
+        Map<String, String> features = parsed.target() instanceof Target.ObjectTarget ? ON_OBJECTS : ON_BUCKETS;
+        for (QueryParameters.Parameter parameter : parsed.query().list()) {
+            String feature = features.get(parameter.name());
+            if (feature != null) {
+                throw new RequestException(RequestError.NOT_IMPLEMENTED, feature + " is not offered by this server.");
+            }
+        }
+    }
+}

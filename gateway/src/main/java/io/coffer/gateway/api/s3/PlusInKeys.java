@@ -1,0 +1,59 @@
+package io.coffer.gateway.api.s3;
+
+import io.coffer.gateway.access.request.AccessQuestion;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.response.S3Response;
+import java.io.IOException;
+import java.util.Set;
+
+/**
+ * A plain plus in a path is a space, as at Amazon. Published links also have it for a plus, so a read that finds no key with the space is tried
+ * again with the plus. The second attempt is authenticated and authorised from the start. A signature of version 4 covers the decoded path and
+ * therefore reaches only the key that it was made for.
+ */
+final class PlusInKeys {
+    /** A key that the sender may not read counts as missing; otherwise the answer would tell whether it exists. */
+    private static final Set<RequestError> NOT_FOUND = Set.of(
+            RequestError.NO_SUCH_KEY,
+            RequestError.NO_SUCH_VERSION,
+            RequestError.ACCESS_DENIED,
+            RequestError.SIGNATURE_DOES_NOT_MATCH);
+
+    /** Authenticates, authorises and answers a request. */
+    @FunctionalInterface
+    interface Attempt {
+        S3Response answer(Request parsed) throws RequestException, IOException;
+    }
+
+    private PlusInKeys() {}
+
+    static S3Response answer(Request parsed, CountedBody body, Outcome outcome, Attempt attempt)
+            throws RequestException, IOException {
+        try {
+            return attempt.answer(parsed);
+        } catch (RequestException first) {
+            Request withPlus = NOT_FOUND.contains(first.error()) ? parsed.withPlusKept() : null;
+            if (withPlus == null || !body.rewind()) {
+                throw first;
+            }
+            AccessQuestion asked = outcome.question();
+            outcome.parsed(withPlus);
+            try {
+                return attempt.answer(withPlus);
+            } catch (RequestException second) {
+                if (!NOT_FOUND.contains(second.error()) || isUnsigned(first) && !isUnsigned(second)) {
+                    throw second;
+                }
+                outcome.parsed(parsed);
+                outcome.asked(asked);
+                throw first;
+            }
+        }
+    }
+
+    private static boolean isUnsigned(RequestException refusal) {
+        return refusal.error() == RequestError.SIGNATURE_DOES_NOT_MATCH;
+    }
+}

@@ -1,0 +1,20 @@
+package io.coffer.gateway.api.s3;
+
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.host.Hosts;
+import io.coffer.gateway.core.http.Headers;
+
+/** Decodes a request's head. The host name may tell its bucket, its region and its tenant. */
+public final class RequestParser {
+    private final Hosts hosts;
+
+    public RequestParser(Hosts hosts) {
+        this.hosts = hosts;
+    }
+
+    public Request parse(String method, String target, Headers headers) throws RequestException {
+        return OtherApis.recognize(
+                Request.parseAt(hosts.names().match(headers.first("host")), method, target, headers));
+    }
+}

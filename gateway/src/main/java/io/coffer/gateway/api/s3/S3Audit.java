@@ -1,0 +1,171 @@
+package io.coffer.gateway.api.s3;
+
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.api.s3.operation.DeleteConditions;
+import io.coffer.gateway.api.s3.operation.Limits;
+import io.coffer.gateway.api.s3.operation.Operation;
+import io.coffer.gateway.api.s3.operation.OperationSpec;
+import io.coffer.gateway.core.audit.AuditEvent;
+import io.coffer.gateway.core.audit.AuditLog;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.VersionIds;
+import io.coffer.gateway.core.http.Header;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.store.payload.ObjectBody;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which S3 requests the audit log hears of: refusals, and changes to buckets, to who may use them, and to what protects objects.
+ * Any other request costs a few comparisons here. Thread-safe.
+ */
+final class S3Audit {
+    private static final Set<String> ADMINISTRATIVE_ON_OBJECTS = Set.of("PutObjectAcl", "PutObjectLegalHold");
+
+    /** These are administrative only when they bypass governance retention. */
+    private static final Set<String> MAY_BYPASS = Set.of("DeleteObject", "DeleteObjects", "PutObjectRetention");
+
+    /** The beginnings of the names of the headers that say what is changed. None of these headers holds a credential. */
+    private static final List<String> TELLING_HEADERS = List.of(
+            "x-amz-acl", "x-amz-grant-", "x-amz-object-ownership", "x-amz-bucket-object-lock-enabled", "x-amz-bypass-");
+
+    /** Policies and access control lists are recorded whole. Of the keys of a DeleteObjects, only the first are. */
+    private static final int MAX_KEYS_BYTES = 4096;
+
+    private final AuditLog log;
+
+    S3Audit(AuditLog log) {
+        this.log = log;
+    }
+
+    /** If the request is an administrative change, notes that in its outcome and returns an operation that also notes its document. */
+    static Operation watch(Operation operation, Request request, Outcome outcome) {
+        if (!isAdministrative(operation.spec().name(), request)) {
+            return operation;
+        }
+        Change change = new Change(operation, request);
+        outcome.changes(change);
+        return change;
+    }
+
+    private static boolean isAdministrative(String operation, Request request) {
+        if (request.method().equals("GET") || request.method().equals("HEAD")) {
+            return false;
+        }
+        if (MAY_BYPASS.contains(operation)) {
+            return DeleteConditions.bypasses(request.headers());
+        }
+        return request.target() instanceof Target.BucketTarget || ADMINISTRATIVE_ON_OBJECTS.contains(operation);
+    }
+
+    /** Records the request if it was a change or was refused. One that was refused in part can be both. */
+    void answered(Outcome outcome, InetSocketAddress client, int status) {
+        RequestException refusal = outcome.refusal();
+        if (refusal != null) {
+            if (!AuditEvent.isEveryday(refusal.error().status())) {
+                log.record(event(outcome, client).refused(refusal));
+            }
+            return;
+        }
+        if (outcome.change() != null) {
+            log.record(event(outcome, client).succeeded(status));
+        }
+        RequestException part = outcome.refusedPart();
+        if (part != null) {
+            log.record(event(outcome, client).refused(status, part.error().code(), part.why()));
+        }
+    }
+
+    private static AuditEvent.Builder event(Outcome outcome, InetSocketAddress client) {
+        AuditEvent.Builder event = AuditEvent.begin(
+                        AuditEvent.Api.S3,
+                        outcome.ids().requestId(),
+                        outcome.ids().nowMillis(),
+                        client)
+                .by(outcome.identity())
+                .operation(outcome.operation())
+                .target(outcome.target());
+        Change change = outcome.change();
+        return change == null ? event.changesNothing() : change.describe(event);
+    }
+
+    /** An administrative operation for one request, which keeps the beginning of the document that it reads. */
+    static final class Change implements Operation {
+        private final Operation operation;
+        private final Request asked;
+        private final ByteArrayOutputStream document = new ByteArrayOutputStream();
+        private final int maxBytes;
+        private boolean cut;
+
+        private Change(Operation operation, Request asked) {
+            this.maxBytes = operation.spec().name().equals("DeleteObjects") ? MAX_KEYS_BYTES : Limits.MAX_LIST_BYTES;
+            this.operation = operation;
+            this.asked = asked;
+        }
+
+        @Override
+        public OperationSpec spec() {
+            return operation.spec();
+        }
+
+        @Override
+        public S3Response handle(Request request) throws RequestException, IOException {
+            document.reset();
+            return operation.handle(request.withBody(new KeptBody(request.body())));
+        }
+
+        private AuditEvent.Builder describe(AuditEvent.Builder event) {
+            event.detail("versionId", asked.query().first(VersionIds.PARAMETER));
+            for (Header header : asked.headers()) {
+                String name = header.name().toLowerCase(Locale.ROOT);
+                if (TELLING_HEADERS.stream().anyMatch(name::startsWith)) {
+                    event.detail(name, header.value());
+                }
+            }
+            return event.detail("document", document.toString(StandardCharsets.UTF_8) + (cut ? "…" : ""));
+        }
+
+        private final class KeptBody implements ObjectBody {
+            private final ObjectBody body;
+
+            KeptBody(ObjectBody body) {
+                this.body = body;
+            }
+
+            @Override
+            public long length() {
+                return body.length();
+            }
+
+            @Override
+            public boolean mayBeShorter() {
+                return body.mayBeShorter();
+            }
+
+            @Override
+            public @Nullable ByteBuffer read() throws RequestException, IOException {
+                ByteBuffer piece = body.read();
+                if (piece != null) {
+                    byte[] kept = new byte[Math.min(piece.remaining(), maxBytes - document.size())];
+                    cut |= kept.length < piece.remaining();
+                    piece.get(piece.position(), kept);
+                    document.writeBytes(kept);
+                }
+                return piece;
+            }
+
+            @Override
+            public @Nullable String trailer(String name) {
+                return body.trailer(name);
+            }
+        }
+    }
+}

@@ -1,0 +1,509 @@
+package io.coffer.gateway.api.s3;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.trace.Span;
+import io.coffer.common.trace.TraceParent;
+import io.coffer.common.trace.Tracing;
+import io.coffer.common.trace.Work;
+import io.coffer.gateway.access.form.FormUpload;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.AccessQuestion;
+import io.coffer.gateway.access.request.Authentication;
+import io.coffer.gateway.access.request.Permit;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.request.RequestIds;
+import io.coffer.gateway.access.request.RequestObserver;
+import io.coffer.gateway.access.request.SenderCheck;
+import io.coffer.gateway.access.request.Subresources;
+import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.api.s3.operation.Operation;
+import io.coffer.gateway.api.s3.operation.OperationSpec;
+import io.coffer.gateway.api.s3.operation.bucket.NewBucketName;
+import io.coffer.gateway.core.audit.AuditLog;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.CopySource;
+import io.coffer.gateway.core.header.Keys;
+import io.coffer.gateway.core.header.VersionIds;
+import io.coffer.gateway.core.host.Hosts;
+import io.coffer.gateway.core.http.Exchange;
+import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.Peer;
+import io.coffer.gateway.core.http.RequestHead;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.core.switches.SwitchSource;
+import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.feature.accesslog.AccessLog;
+import io.coffer.gateway.feature.cors.Cors;
+import io.coffer.gateway.store.metadata.BucketCache;
+import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.payload.ObjectBody;
+import io.coffer.gateway.store.payload.PayloadCheck;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The way of every S3 request: parse, authenticate, route, authorise, run the operation, send its answer. Before authentication, only a
+ * bucket's CORS rules are revealed. Before authorisation, nothing of the body is read except the fields of a form. Everything that goes
+ * wrong ends in one place. Thread-safe; each request runs on a virtual thread of its own.
+ */
+public final class S3Service implements ExchangeHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(S3Service.class);
+
+    /** What Amazon once allowed for names; names outside it never were buckets, and are told so. */
+    private static final int MAX_NAME_LENGTH = 255;
+
+    private static final int FIRST_SERVER_ERROR = 500;
+
+    /** An object that is replaced more often while it is asked for is for the client to ask for again. */
+    private static final int MAX_DECISIONS = 3;
+
+    /** Operations on buckets that partitions answer. */
+    private static final Set<String> LISTINGS =
+            Set.of("ListObjects", "ListObjectsV2", "ListObjectVersions", "ListMultipartUploads");
+
+    private static final String CREATE_BUCKET = "s3:CreateBucket";
+    private static final String PUT_OBJECT = "s3:PutObject";
+
+    private final RequestIds ids;
+    private final RequestParser parser;
+    private final SenderCheck senders;
+    private final RouteTable routes;
+    private final AccessCheck access;
+    private final BucketCache buckets;
+    private final Cors cors;
+    private final SwitchGate gate;
+    private final Responder responder;
+    private final RequestObserver observer;
+    private final S3Audit audit;
+    private final S3AccessLog accessLog;
+    private final Admission admission;
+    private final BodyPolicies bodies;
+
+    /** What the pipeline stands on. */
+    public record Parts(
+            RequestIds ids,
+            SenderCheck senders,
+            AccessCheck access,
+            BucketCache buckets,
+            BucketDocuments documents,
+            SwitchSource switches,
+            RequestObserver observer,
+            AuditLog audit,
+            AccessLog accessLog,
+            Shares shares) {
+        /** Without access logs, and with memory of its own. */
+        public Parts(
+                RequestIds ids,
+                SenderCheck senders,
+                AccessCheck access,
+                BucketCache buckets,
+                BucketDocuments documents,
+                SwitchSource switches,
+                RequestObserver observer,
+                AuditLog audit) {
+            this(
+                    ids,
+                    senders,
+                    access,
+                    buckets,
+                    documents,
+                    switches,
+                    observer,
+                    audit,
+                    AccessLog.NONE,
+                    Shares.standard());
+        }
+    }
+
+    /** @throws IllegalArgumentException if two of the operations could answer the same request */
+    public S3Service(S3Settings settings, Parts parts, List<? extends Operation> operations) {
+        this.ids = parts.ids();
+        this.parser = new RequestParser(new Hosts(parts.switches(), settings.baseDomains()));
+        this.senders = parts.senders();
+        this.routes = new RouteTable(operations);
+        this.access = parts.access();
+        this.buckets = parts.buckets();
+        this.cors = new Cors(parts.buckets(), parts.documents(), settings.corsOrigins());
+        this.gate = new SwitchGate(parts.switches(), parts.senders());
+        this.responder = new Responder(settings);
+        this.observer = parts.observer();
+        this.audit = new S3Audit(parts.audit());
+        this.accessLog = new S3AccessLog(parts.accessLog(), parts.buckets(), parts.access());
+        this.admission = new Admission(settings.maxInFlight(), parts.shares(), parts.buckets()::tenantOf);
+        this.bodies = new BodyPolicies(parts.shares().documents());
+    }
+
+    /** Requests that may still begin, for metrics. */
+    public int availablePermits() {
+        return admission.available();
+    }
+
+    /** Whether so many clients take objects that hardly another one may. */
+    public boolean isShortOfDownloads() {
+        return admission.isShortOfDownloads();
+    }
+
+    @Override
+    public void handle(Exchange exchange) {
+        long start = System.nanoTime();
+        Switches ofCluster = gate.last();
+        Outcome outcome = new Outcome(CommonHeaders.shown(ids.next(), ofCluster));
+        outcome.governedBy(ofCluster);
+        Span span = Tracing.isOn()
+                ? Tracing.begin(
+                        "S3", TraceParent.parse(exchange.head().headers().first(TraceParent.HEADER)))
+                : Span.NONE;
+        try (Work.Scope scope = new Work(outcome.ids().requestId(), span.link()).enter()) {
+            handle(exchange, outcome, start, span);
+        } finally {
+            span.end();
+        }
+    }
+
+    private void handle(Exchange exchange, Outcome outcome, long start, Span span) {
+        CountedBody body = new CountedBody(exchange.body());
+        Responder.Sent sent = new Responder.Sent(0, 0);
+        boolean complete = false;
+        long turnAround = -1;
+        try (Admission.Place place = admission.arrive(exchange.transfer())) {
+            S3Response response = answer(exchange, body, place, outcome);
+            turnAround = body.nanosSinceRead();
+            sent = new Responder.Sent(response.status(), 0);
+            sent = responder.send(exchange, response, outcome);
+            complete = true;
+        } catch (IOException e) {
+            LOG.debug("{}: the answer broke off", outcome.operation(), e);
+        } catch (RuntimeException e) {
+            LOG.error("{}: the answer broke off", outcome.operation(), e);
+        } finally {
+            long nanos = System.nanoTime() - start;
+            observe(exchange, body, outcome, sent, complete, nanos);
+            if (accessLog.mayConcern(outcome)) {
+                accessLog.record(new S3AccessLog.Answered(exchange, outcome, sent, nanos, turnAround));
+            }
+            if (span.link() != null) {
+                describe(span, exchange.head(), body, outcome, sent, complete);
+            }
+        }
+    }
+
+    private void observe(
+            Exchange exchange, CountedBody body, Outcome outcome, Responder.Sent sent, boolean complete, long nanos) {
+        RequestHead head = exchange.head();
+        if (LOG.isDebugEnabled()) {
+            LOG.debug(
+                    "{} {} ({}): {}{}, {} bytes in, {} out, {} us",
+                    head.method(),
+                    head.path(),
+                    outcome.operation(),
+                    sent.status(),
+                    outcome.error() == null ? "" : " " + outcome.error().code(),
+                    body.bytes(),
+                    sent.bytes(),
+                    nanos / 1000);
+        }
+        audit.answered(outcome, exchange.peer().address(), sent.status());
+        observer.answered(new RequestObserver.Answered(
+                outcome.ids().requestId(),
+                outcome.operation(),
+                head.method(),
+                outcome.target(),
+                outcome.identity(),
+                exchange.peer().address(),
+                sent.status(),
+                outcome.error(),
+                body.bytes(),
+                sent.bytes(),
+                nanos,
+                complete));
+    }
+
+    private static void describe(
+            Span span, RequestHead head, CountedBody body, Outcome outcome, Responder.Sent sent, boolean complete) {
+        span.rename("S3 " + outcome.operation());
+        span.put("rpc.method", outcome.operation());
+        span.put("http.request.method", head.method());
+        span.put("http.response.status_code", sent.status());
+        span.put("http.request.body.size", body.bytes());
+        span.put("http.response.body.size", sent.bytes());
+        span.put("aws.request_id", outcome.ids().requestId());
+        String bucket = outcome.bucket();
+        if (bucket != null) {
+            span.put("aws.s3.bucket", bucket);
+        }
+        RequestError error = outcome.error();
+        if (error != null) {
+            span.put("error.type", error.code());
+        }
+        if (!complete || sent.status() >= FIRST_SERVER_ERROR) {
+            span.fail(error == null ? "the answer broke off" : error.code());
+        }
+    }
+
+    /** The one place where what an operation throws becomes an answer. */
+    private S3Response answer(Exchange exchange, CountedBody body, Admission.Place place, Outcome outcome) {
+        try {
+            place.work();
+            S3Response response = run(exchange, body, place, outcome);
+            outcome.refusedInPart(response.refusedPart());
+            if (response.content() instanceof S3Response.Content.Stream(long _, S3Response.Body object)) {
+                beginDownload(place, object);
+            }
+            return response;
+        } catch (RequestException | IOException | RuntimeException e) {
+            return ErrorAnswers.of(e, outcome);
+        }
+    }
+
+    private static void beginDownload(Admission.Place place, S3Response.Body object) throws RequestException {
+        boolean begun = false;
+        try {
+            place.download();
+            begun = true;
+        } finally {
+            if (!begun) {
+                object.close();
+            }
+        }
+    }
+
+    private S3Response run(Exchange exchange, CountedBody body, Admission.Place place, Outcome outcome)
+            throws RequestException, IOException {
+        RequestHead head = exchange.head();
+        Request parsed = parser.parse(head.method(), head.target(), head.headers());
+        outcome.parsed(parsed);
+        gate.admit(exchange.peer(), outcome);
+        if (head.method().equals("OPTIONS")) {
+            // Browsers sign no preflight, not even that of a presigned request.
+            return cors.preflight(head.headers(), parsed.target(), parsed.tenant(Identity.ANONYMOUS));
+        }
+        outcome.answeredWith(cors.headers(parsed, Identity.ANONYMOUS));
+        if (parsed.target() instanceof Target.ObjectTarget || isForm(parsed)) {
+            body.keep();
+        }
+        OtherApis.refuseMissing(parsed);
+        return PlusInKeys.answer(parsed, body, outcome, read -> serve(read, exchange, body, place, outcome));
+    }
+
+    private S3Response serve(
+            Request parsed, Exchange exchange, CountedBody body, Admission.Place place, Outcome outcome)
+            throws RequestException, IOException {
+        Request request = authenticate(parsed, exchange.peer(), body, place, outcome);
+        String tenant = request.tenant();
+        if (!tenant.equals(parsed.tenant(Identity.ANONYMOUS))) {
+            // Only the key has told in which tenant the bucket is.
+            outcome.answeredWith(cors.headers(parsed, request.identity()));
+        }
+        Operation operation = S3Audit.watch(route(parsed), request, outcome);
+        OperationSpec spec = operation.spec();
+        outcome.routed(spec.name());
+        Target target = request.target();
+        requirePossibleNames(target, spec);
+
+        String name = target.bucketName();
+        if (name == null || spec.actions().contains(CREATE_BUCKET)) {
+            if (name != null) {
+                outcome.creates(NewBucketName.of(request).name());
+            }
+            return perform(operation, request, null, body, place, outcome);
+        }
+        if (!(target instanceof Target.ObjectTarget) && !LISTINGS.contains(spec.name())) {
+            return perform(operation, request, outcome.found(buckets.find(name, tenant)), body, place, outcome);
+        }
+        // Partitions notice that their bucket is no more; what is asked of a bucket itself has no such guard.
+        // The body of a long form can't be read again for the bucket that was made in the place of a remembered one.
+        Bucket recalled = outcome.found(body.canRewind() ? buckets.recall(name, tenant) : buckets.find(name, tenant));
+        try {
+            return perform(operation, request, recalled, body, place, outcome);
+        } catch (RequestException e) {
+            if (e.error() != RequestError.NO_SUCH_BUCKET) {
+                throw e;
+            }
+            Bucket found = outcome.found(buckets.find(name, tenant));
+            if (found.id().equals(recalled.id())) {
+                throw e;
+            }
+            if (!body.rewind()) {
+                throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+            }
+            Request again = isForm(parsed) ? authenticate(parsed, exchange.peer(), body, place, outcome) : request;
+            return perform(operation, again, found, body, place, outcome);
+        }
+    }
+
+    /** Whether the request can only be an upload by an HTML form. */
+    private static boolean isForm(Request request) {
+        return request.method().equals("POST")
+                && request.target() instanceof Target.BucketTarget
+                && !request.isControlCall()
+                && Subresources.in(request.query()).isEmpty();
+    }
+
+    private Request authenticate(Request parsed, Peer peer, CountedBody body, Admission.Place place, Outcome outcome)
+            throws RequestException, IOException {
+        if (isForm(parsed)) {
+            return authenticateForm(parsed, peer, body, place, outcome);
+        }
+        long now = outcome.ids().nowMillis();
+        Authentication sender = senders.authenticate(parsed, now);
+        outcome.authenticated(sender.identity());
+        place.sentBy(sender.identity());
+        return gate.ofSender(parsed.authenticated(outcome.ids().requestId(), sender, peer, now), outcome);
+    }
+
+    /**
+     * A form says in its body who sends it and for which key, so its fields, whose length is bounded, are read first. The result looks like
+     * any request that writes an object, with the fields as its headers and the file as its body.
+     */
+    private Request authenticateForm(
+            Request parsed, Peer peer, CountedBody body, Admission.Place place, Outcome outcome)
+            throws RequestException, IOException {
+        place.readForm();
+        FormUpload form = FormUpload.open(parsed.headers(), body);
+        Request upload = parsed.withKey(form.key());
+        outcome.parsed(upload);
+        long now = outcome.ids().nowMillis();
+        Identity identity = senders.authenticateForm(parsed, form.fields(), now);
+        outcome.authenticated(identity);
+        place.sentBy(identity);
+        place.work();
+        ObjectBody file = switch (identity) {
+            case Identity.Anonymous() -> form.file();
+            case Identity.Signed _ -> signedFile(form, parsed, identity, now);
+        };
+        Authentication sender = new Authentication(identity, PayloadCheck.UNSIGNED, form.headers(parsed.headers()));
+        return gate.ofSender(upload.authenticated(outcome.ids().requestId(), sender, peer, now), outcome)
+                .withBody(file);
+    }
+
+    /** A form's policy names its bucket as the signer's own policies do, so that it holds for all spellings, and in no other tenant. */
+    private ObjectBody signedFile(FormUpload form, Request parsed, Identity signer, long now) throws RequestException {
+        Bucket bucket;
+        try {
+            bucket = buckets.recall(parsed.bucket(), parsed.tenant(signer));
+        } catch (RequestException e) {
+            if (e.error() != RequestError.NO_SUCH_BUCKET) {
+                throw e;
+            }
+            return form.file(parsed.bucket(), now);
+        }
+        return form.file(bucket.nameIn(signer.tenant()), bucket.anyCase(), now);
+    }
+
+    /** Authorises and runs the operation, both with the same view of the bucket. */
+    private S3Response perform(
+            Operation operation,
+            Request sent,
+            @Nullable Bucket bucket,
+            CountedBody body,
+            Admission.Place place,
+            Outcome outcome)
+            throws RequestException, IOException {
+        place.isFor(bucket);
+        Request request = gate.ofBucket(sent, bucket, outcome);
+        OperationSpec spec = operation.spec();
+        AccessQuestion question = new AccessQuestion(
+                request,
+                spec.actions(),
+                request.target(),
+                bucket,
+                request.query().first(VersionIds.PARAMETER));
+        outcome.asked(question);
+        if (S3AccessLog.isLogged(bucket)) {
+            body.time(System.nanoTime());
+        }
+        Permit permit = spec.decidesItself() ? access.requirePossible(question) : access.require(question);
+        SwitchGate.requireOffered(spec.name(), request, bucket);
+        ChecksumGate.check(request, spec);
+        place.upload();
+        Request opened =
+                request.isBodyOpen() ? request : request.withBody(bodies.open(spec.body(), body, request, place));
+        return operate(operation, ChecksumGate.withoutIgnored(opened, spec).authorized(bucket, permit), question, body);
+    }
+
+    /** A decision that rests on a version is for that alone. Where another one came in between, it is taken again. */
+    private S3Response operate(Operation operation, Request decided, AccessQuestion question, CountedBody body)
+            throws RequestException, IOException {
+        Request request = decided;
+        for (int decisions = 1; ; decisions++) {
+            try {
+                return operation.handle(request);
+            } catch (RequestException e) {
+                boolean again = e.error() == RequestError.SERVICE_UNAVAILABLE
+                        && !request.permit().equals(Permit.ANY)
+                        && !body.touched()
+                        && decisions < MAX_DECISIONS;
+                Permit now = again ? access.require(question) : request.permit();
+                if (now.equals(request.permit())) {
+                    throw mayBeTold(e, operation.spec(), question)
+                            ? e
+                            : new RequestException(RequestError.ACCESS_DENIED)
+                                    .because("it doesn't exist, and who may not list the bucket isn't told so");
+                }
+                request = request.with(now);
+            }
+        }
+    }
+
+    /**
+     * Who asks for what isn't there, or wants something done with it, learns that only if it may list the bucket. For the source of a
+     * copy, which may be in another one, the copy has asked.
+     */
+    private boolean mayBeTold(RequestException e, OperationSpec spec, AccessQuestion question) throws RequestException {
+        boolean missing = e.error() == RequestError.NO_SUCH_KEY || e.error() == RequestError.NO_SUCH_VERSION;
+        boolean copies = spec.actions().contains(PUT_OBJECT)
+                && question.request().headers().contains(CopySource.HEADER);
+        return !missing || copies || access.mayKnowWhatIsMissing(question);
+    }
+
+    private Operation route(Request request) throws RequestException {
+        return switch (routes.match(request)) {
+            case RouteTable.Match.Found(Operation operation) -> operation;
+            case RouteTable.Match.NotOffered(String name) ->
+                throw new RequestException(RequestError.NOT_IMPLEMENTED, name + " is not offered by this server")
+                        .with("Operation", name);
+            case RouteTable.Match.NotAllowed(String resourceType, var allowed) -> {
+                RequestException refusal = new RequestException(RequestError.METHOD_NOT_ALLOWED)
+                        .with("Method", request.method())
+                        .with("ResourceType", resourceType);
+                throw allowed.isEmpty() ? refusal : refusal.withHeader("Allow", String.join(", ", allowed));
+            }
+        };
+    }
+
+    private static void requirePossibleNames(Target target, OperationSpec spec) throws RequestException {
+        if (target instanceof Target.ObjectTarget(String _, String key)) {
+            Keys.check(key);
+        }
+        String name = target.bucketName();
+        if (name != null && !spec.actions().contains(CREATE_BUCKET) && !mayBeBucketName(name)) {
+            throw new RequestException(RequestError.INVALID_BUCKET_NAME).with("BucketName", name);
+        }
+    }
+
+    private static boolean mayBeBucketName(String name) {
+        if (name.length() < 3 || name.length() > MAX_NAME_LENGTH) {
+            return false;
+        }
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            boolean possible = c >= 'a' && c <= 'z'
+                    || c >= '0' && c <= '9'
+                    || c >= 'A' && c <= 'Z'
+                    || c == '-'
+                    || c == '.'
+                    || c == '_';
+            if (!possible) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,51 @@
+package io.coffer.gateway.api.s3;
+
+import io.coffer.gateway.core.http.HttpLimits;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * How the S3 endpoint behaves.
+ *
+ * @param baseDomains what <code>{domain}</code> stands for in the templates of host names
+ * @param maxInFlight requests worked on at once; the next one is told SlowDown
+ * @param maxConnections of the listener, which are divided among tenants
+ * @param slowInterval how long a document may take to be made before white space is sent to keep the client waiting, and between two
+ *     such
+ * @param corsOrigins the web sites that may use buckets without CORS rules, each with at most one {@code *}
+ */
+public record S3Settings(
+        List<String> baseDomains,
+        int maxInFlight,
+        int maxConnections,
+        Duration slowInterval,
+        List<String> corsOrigins) {
+    /** Half the least time-out that stock clients have is 15 s; each request in flight holds at most one body buffer of 1 MiB. */
+    public static final S3Settings DEFAULT =
+            new S3Settings(List.of(), 2048, HttpLimits.DEFAULT.maxConnections(), Duration.ofSeconds(10), List.of());
+
+    public S3Settings {
+        baseDomains = List.copyOf(baseDomains);
+        corsOrigins = List.copyOf(corsOrigins);
+    }
+
+    public S3Settings withBaseDomains(List<String> domains) {
+        return new S3Settings(domains, maxInFlight, maxConnections, slowInterval, corsOrigins);
+    }
+
+    public S3Settings withMaxInFlight(int requests) {
+        return new S3Settings(baseDomains, requests, maxConnections, slowInterval, corsOrigins);
+    }
+
+    public S3Settings withMaxConnections(int connections) {
+        return new S3Settings(baseDomains, maxInFlight, connections, slowInterval, corsOrigins);
+    }
+
+    public S3Settings withSlowInterval(Duration interval) {
+        return new S3Settings(baseDomains, maxInFlight, maxConnections, interval, corsOrigins);
+    }
+
+    public S3Settings withCorsOrigins(List<String> origins) {
+        return new S3Settings(baseDomains, maxInFlight, maxConnections, slowInterval, origins);
+    }
+}

@@ -1,0 +1,130 @@
+package io.coffer.gateway.api.s3;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.request.SenderCheck;
+import io.coffer.gateway.api.s3.operation.SystemFiles;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Peer;
+import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.core.switches.Choices;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.switches.SwitchSource;
+import io.coffer.gateway.core.switches.Switches;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the switches that hold for a request, and refuses what they switch off. Only calls that set something are refused, so that a
+ * feature that is off reads as unset, and what was set before can still be seen and removed. Thread-safe.
+ */
+final class SwitchGate {
+    private static final String LOCK_HEADER = "x-amz-bucket-object-lock-enabled";
+
+    private final SwitchSource source;
+    private final SenderCheck senders;
+
+    SwitchGate(SwitchSource source, SenderCheck senders) {
+        this.senders = senders;
+        this.source = source;
+    }
+
+    /** The switches that hold before anything was asked. */
+    Switches last() {
+        return source.lastOfCluster();
+    }
+
+    /** Applies the cluster's switches, before the sender is known. */
+    void admit(Peer peer, Outcome outcome) throws RequestException {
+        apply(source.ofCluster(), peer, outcome);
+    }
+
+    /** Applies the switches of the sender's account. */
+    Request ofSender(Request request, Outcome outcome) throws RequestException {
+        Switches switches = request.identity() instanceof Identity.Signed signed
+                ? source.ofAccount(signed.accountId())
+                : outcome.switches();
+        apply(switches, request.peer(), outcome);
+        return request.with(switches);
+    }
+
+    /** Applies the switches of the bucket. Those of the sender's account have been applied, so a guard of either one holds. */
+    Request ofBucket(Request request, @Nullable Bucket bucket, Outcome outcome) throws RequestException {
+        if (bucket == null) {
+            return request;
+        }
+        Switches switches = source.ofBucket(bucket);
+        if (!switches.equals(request.switches())) {
+            apply(switches, request.peer(), outcome);
+            senders.requireAcceptedBy(switches, request);
+        }
+        return request.with(switches);
+    }
+
+    private static void apply(Switches switches, Peer peer, Outcome outcome) throws RequestException {
+        outcome.governedBy(switches);
+        switches.requireTransport(peer.secure());
+    }
+
+    /** Refuses an authorised request for what is switched off. */
+    static void requireOffered(String operation, Request request, @Nullable Bucket bucket) throws RequestException {
+        switch (operation) {
+            case "GetObject" -> requireReadable(request);
+            case "PutObject", "AppendObject", "CopyObject", "CreateMultipartUpload" -> requireOfferedHeaders(request);
+            case "PostObject" -> requireWrite(Switch.POST_OBJECT, request);
+
+            case "ComposeObject" -> requireWrite(Switch.COMPOSE, request);
+            case "RenameObject" -> require(Switch.RENAME, request);
+            case "ForceDeleteBucket" -> require(Switch.FORCE_DELETE, request);
+            case "PutObjectTagging" -> require(Switch.TAGGING, request);
+            case "PutBucketVersioning" -> require(Switch.VERSIONING, request);
+            case "PutBucketLogging" -> require(Switch.LOGGING, request);
+            case "PutBucketWebsite" -> require(Switch.WEBSITE, request);
+            case "PutBucketLifecycleConfiguration" -> {
+                if (request.switches().get(Switch.LIFECYCLE) == Choices.LifecycleRules.OFF) {
+                    throw request.switches().notOffered(Switch.LIFECYCLE);
+                }
+            }
+            case "PutObjectLockConfiguration" -> {
+                if (bucket == null || !bucket.settings().partition().lock().enabled()) {
+                    require(Switch.OBJECT_LOCK, request);
+                }
+            }
+            case "CreateBucket" -> {
+                if ("true".equalsIgnoreCase(request.headers().first(LOCK_HEADER))) {
+                    require(Switch.OBJECT_LOCK, request);
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private static void requireReadable(Request request) throws RequestException {
+        Switches switches = request.switches();
+        Choices.AccessMode mode = switches.get(Switch.ACCESS_MODE);
+        if (mode != Choices.AccessMode.NORMAL && !SystemFiles.isMadeFor(request)) {
+            throw new RequestException(
+                    RequestError.GET_OBJECT_DISABLED,
+                    "Objects of this bucket cannot be read through the S3 API: " + switches.explain(Switch.ACCESS_MODE)
+                            + (mode == Choices.AccessMode.CDN_ORIGIN
+                                    ? ". Use its delivery host or the admin API ('coffer admin delivery download')."
+                                    : ". An operator can download them through the admin API ('coffer admin delivery download')."));
+        }
+    }
+
+    private static void requireWrite(Switch<Boolean> feature, Request request) throws RequestException {
+        require(feature, request);
+        requireOfferedHeaders(request);
+    }
+
+    private static void requireOfferedHeaders(Request request) throws RequestException {
+        Switches switches = request.switches();
+        if (!switches.get(Switch.TAGGING) && request.headers().contains("x-amz-tagging")) {
+            throw switches.notOffered(Switch.TAGGING);
+        }
+    }
+
+    private static void require(Switch<Boolean> feature, Request request) throws RequestException {
+        request.switches().require(feature);
+    }
+}

@@ -1,0 +1,33 @@
+package io.coffer.gateway.api.s3.operation.bucket;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Headers;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a configuration of buckets is: how it is read, kept and written. The table {@link BucketConfigurations} gives it operations.
+ * Implementations are thread-safe.
+ *
+ * @param <T> the configuration of one bucket
+ */
+interface ConfigurationCodec<T> {
+    /** What a client asks for. */
+    T parse(ByteBuffer document, Request request) throws RequestException;
+
+    /** What holds for a bucket; null where there is nothing to tell. */
+    @Nullable
+    T find(Bucket bucket) throws RequestException;
+
+    /** Lets it hold for a bucket, in the place of what was there before. */
+    void put(Bucket bucket, T asked, Request request) throws RequestException;
+
+    ByteBuffer toXml(T found);
+
+    /** Headers that say a part of it. */
+    default Headers headers(T told) {
+        return Headers.EMPTY;
+    }
+}

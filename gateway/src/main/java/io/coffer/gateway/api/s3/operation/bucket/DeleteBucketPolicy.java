@@ -1,0 +1,44 @@
+package io.coffer.gateway.api.s3.operation.bucket;
+
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.s3.operation.Buckets;
+import io.coffer.gateway.api.s3.operation.Operation;
+import io.coffer.gateway.api.s3.operation.OperationSpec;
+import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
+import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.store.object.BucketChanges;
+import java.util.Set;
+
+/** Removes a bucket's policy; only its owner can. */
+public final class DeleteBucketPolicy implements Operation {
+    private static final OperationSpec SPEC = new OperationSpec(
+            "DeleteBucketPolicy",
+            Route.of("DELETE", Route.Kind.BUCKET, "policy"),
+            Set.of("s3:DeleteBucketPolicy"),
+            BodyPolicy.NONE);
+
+    private static final int NO_CONTENT = 204;
+
+    private final Buckets buckets;
+    private final BucketChanges changes;
+
+    public DeleteBucketPolicy(Buckets buckets, BucketChanges changes) {
+        this.buckets = buckets;
+        this.changes = changes;
+    }
+
+    @Override
+    public OperationSpec spec() {
+        return SPEC;
+    }
+
+    @Override
+    public S3Response handle(Request request) throws RequestException {
+        changes.remove(Policies.ownersBucket(buckets, request), DocumentKind.POLICY);
+        return S3Response.empty(NO_CONTENT, Headers.EMPTY);
+    }
+}

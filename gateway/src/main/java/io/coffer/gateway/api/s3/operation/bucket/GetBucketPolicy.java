@@ -1,0 +1,44 @@
+package io.coffer.gateway.api.s3.operation.bucket;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.s3.operation.Buckets;
+import io.coffer.gateway.api.s3.operation.Operation;
+import io.coffer.gateway.api.s3.operation.OperationSpec;
+import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
+import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.policy.BucketPolicy;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.store.metadata.BucketDocuments;
+import java.util.Set;
+
+/** Tells a bucket's policy as its owner wrote it, and only its owner. */
+public final class GetBucketPolicy implements Operation {
+    private static final OperationSpec SPEC = new OperationSpec(
+            "GetBucketPolicy",
+            Route.of("GET", Route.Kind.BUCKET, "policy"),
+            Set.of("s3:GetBucketPolicy"),
+            BodyPolicy.NONE);
+
+    private final Buckets buckets;
+    private final BucketDocuments documents;
+
+    public GetBucketPolicy(Buckets buckets, BucketDocuments documents) {
+        this.buckets = buckets;
+        this.documents = documents;
+    }
+
+    @Override
+    public OperationSpec spec() {
+        return SPEC;
+    }
+
+    @Override
+    public S3Response handle(Request request) throws RequestException {
+        Bucket bucket = Policies.ownersBucket(buckets, request);
+        BucketPolicy policy = Policies.required(bucket, documents);
+        return S3Response.xml(200, Headers.of("Content-Type", "application/json"), policy.toBytes());
+    }
+}

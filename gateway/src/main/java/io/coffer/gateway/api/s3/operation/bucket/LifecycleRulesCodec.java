@@ -1,0 +1,74 @@
+package io.coffer.gateway.api.s3.operation.bucket;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.lifecycle.LifecycleRule;
+import io.coffer.common.lifecycle.LifecycleRules;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.s3.operation.LifecycleDocument;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.TransitionMinimum;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.switches.Choices;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.xml.LifecycleConfiguration;
+import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.object.BucketChanges;
+import java.nio.ByteBuffer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What becomes of a bucket's objects with time.
+ *
+ * @param random a source for the calling thread
+ */
+record LifecycleRulesCodec(BucketDocuments documents, BucketChanges changes, Supplier<RandomGenerator> random)
+        implements RemovableCodec<LifecycleRules> {
+    @Override
+    public LifecycleRules parse(ByteBuffer document, Request request) throws RequestException {
+        boolean varies = TransitionMinimum.varies(request.headers());
+        return new LifecycleRules(
+                LifecycleConfiguration.parse(document, random.get()).rules(), varies);
+    }
+
+    @Override
+    public @Nullable LifecycleRules find(Bucket bucket) throws RequestException {
+        return LifecycleDocument.find(documents, bucket);
+    }
+
+    @Override
+    public void put(Bucket bucket, LifecycleRules asked, Request request) throws RequestException {
+        if (request.switches().get(Switch.LIFECYCLE) == Choices.LifecycleRules.NONCURRENT_ONLY
+                && asked.rules().stream().anyMatch(LifecycleRulesCodec::removesCurrentVersions)) {
+            throw request.switches().notOffered(Switch.LIFECYCLE);
+        }
+        if (asked.rules().stream().anyMatch(LifecycleRule::extendsAmazons)) {
+            changes.requireVersion(KnownVersions.DISK_FAULTS);
+        }
+        changes.put(bucket, DocumentKind.LIFECYCLE, LifecycleDocument.write(asked));
+    }
+
+    private static boolean removesCurrentVersions(LifecycleRule rule) {
+        return rule.expiration() != null && !(rule.expiration() instanceof LifecycleRule.Expiration.LoneMarker);
+    }
+
+    @Override
+    public void remove(Bucket bucket) throws RequestException {
+        changes.remove(bucket, DocumentKind.LIFECYCLE);
+    }
+
+    @Override
+    public ByteBuffer toXml(LifecycleRules found) {
+        return new LifecycleConfiguration(found.rules()).toXml();
+    }
+
+    @Override
+    public Headers headers(LifecycleRules told) {
+        Headers.Builder headers = new Headers.Builder();
+        TransitionMinimum.write(told.minimumVaries(), headers);
+        return headers.build();
+    }
+}

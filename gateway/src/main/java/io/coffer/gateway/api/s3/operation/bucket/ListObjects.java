@@ -1,0 +1,70 @@
+package io.coffer.gateway.api.s3.operation.bucket;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.gateway.access.grants.Owners;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.s3.operation.Buckets;
+import io.coffer.gateway.api.s3.operation.ListParameters;
+import io.coffer.gateway.api.s3.operation.Operation;
+import io.coffer.gateway.api.s3.operation.OperationSpec;
+import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
+import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.XmlStyles;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.xml.ListObjectsResult;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketLister;
+import java.util.Set;
+
+/** Lists current objects, the first way: pages are continued by a marker, which is a name. */
+public final class ListObjects implements Operation {
+    private static final OperationSpec SPEC = new OperationSpec(
+            "ListObjects", Route.of("GET", Route.Kind.BUCKET), Set.of("s3:ListBucket"), BodyPolicy.NONE);
+
+    private final MetadataService metadata;
+    private final Buckets buckets;
+    private final BucketLister lister;
+
+    public ListObjects(MetadataService metadata, Buckets buckets, BucketLister lister) {
+        this.metadata = metadata;
+        this.buckets = buckets;
+        this.lister = lister;
+    }
+
+    @Override
+    public OperationSpec spec() {
+        return SPEC;
+    }
+
+    @Override
+    public S3Response handle(Request request) throws RequestException {
+        String type = request.query().first("list-type");
+        if (type != null) {
+            throw RequestException.invalidArgument("Invalid List Type specified in Request", "list-type", type);
+        }
+        ObjectListing listing = ObjectListing.of(request);
+        String marker = ListParameters.text(request, "marker");
+        Bucket bucket = buckets.of(request);
+        BucketLister.Page<ObjectVersion> page = listing.page(lister, bucket, listing.behind(marker));
+        // Without a delimiter, clients go on from the last key.
+        String next = page.truncated() && listing.delimiter() != null ? ObjectListing.last(page) : null;
+        Owners owners = Owners.ofObjects(metadata, request.identity(), bucket, ObjectListing.owners(page));
+        return S3Response.xml(
+                200,
+                Headers.of("x-amz-bucket-region", bucket.region()),
+                new ListObjectsResult(
+                                request.bucket(),
+                                listing.prefix(),
+                                listing.delimiter(),
+                                listing.limit(),
+                                listing.urlEncoded(),
+                                page.truncated(),
+                                new ListObjectsResult.Position.Marker(marker, next),
+                                page.entries(),
+                                owners::canonicalId)
+                        .toXml(XmlStyles.of(request)));
+    }
+}

@@ -1,0 +1,51 @@
+package io.coffer.gateway.api.s3.operation.bucket;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.ObjectLock;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.xml.ObjectLockConfiguration;
+import io.coffer.gateway.store.object.BucketChanges;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Whether versions of a bucket can be locked, which is for good, and for how long new ones are. It holds when it is told. */
+record ObjectLockCodec(BucketChanges changes) implements ConfigurationCodec<ObjectLock> {
+    @Override
+    public ObjectLock parse(ByteBuffer document, Request request) throws RequestException {
+        return ObjectLockConfiguration.parse(document).lock();
+    }
+
+    @Override
+    public @Nullable ObjectLock find(Bucket bucket) throws RequestException {
+        changes.settle(bucket);
+        ObjectLock lock = bucket.settings().partition().lock();
+        return lock.enabled() ? lock : null;
+    }
+
+    @Override
+    public void put(Bucket bucket, ObjectLock asked, Request request) throws RequestException {
+        if (!request.switches().get(Switch.VERSIONING) && bucket.versioning() != Versioning.ENABLED) {
+            // Clients have no other way to switch it on.
+            changes.set(bucket, new BucketSetting.Versions(Versioning.ENABLED));
+        }
+        try {
+            changes.set(bucket, new BucketSetting.Locks(asked));
+        } catch (RequestException e) {
+            throw e.error() == RequestError.INVALID_BUCKET_STATE
+                    ? new RequestException(
+                            RequestError.INVALID_BUCKET_STATE,
+                            "Versioning must be 'Enabled' on the bucket to apply a Object Lock configuration")
+                    : e;
+        }
+    }
+
+    @Override
+    public ByteBuffer toXml(ObjectLock found) {
+        return new ObjectLockConfiguration(found).toXml();
+    }
+}

@@ -1,0 +1,34 @@
+package io.coffer.gateway.api.s3.operation.bucket;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.PublicAccessBlock;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.xml.PublicAccessBlockConfiguration;
+import io.coffer.gateway.store.object.BucketChanges;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** What is forbidden for a bucket of grants to the public, or of what comes of them; not what its account forbids. */
+record PublicAccessCodec(BucketChanges changes) implements SettingCodec<PublicAccessBlock> {
+    @Override
+    public PublicAccessBlock parse(ByteBuffer document, Request request) throws RequestException {
+        return PublicAccessBlockConfiguration.parse(document).block();
+    }
+
+    @Override
+    public @Nullable PublicAccessBlock find(Bucket bucket) {
+        return bucket.settings().publicAccessBlock();
+    }
+
+    @Override
+    public BucketSetting setting(@Nullable PublicAccessBlock value) {
+        return new BucketSetting.PublicAccess(value);
+    }
+
+    @Override
+    public ByteBuffer toXml(PublicAccessBlock found) {
+        return new PublicAccessBlockConfiguration(found).toXml();
+    }
+}

@@ -1,0 +1,87 @@
+package io.coffer.gateway.api.s3.operation.bucket;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.gateway.access.grants.KnownAccounts;
+import io.coffer.gateway.access.request.Documents;
+import io.coffer.gateway.access.request.PublicBlocks;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.s3.operation.Buckets;
+import io.coffer.gateway.api.s3.operation.Operation;
+import io.coffer.gateway.api.s3.operation.OperationSpec;
+import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
+import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.policy.BucketPolicy;
+import io.coffer.gateway.core.policy.MinioDialect;
+import io.coffer.gateway.core.policy.PrincipalName;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.store.object.BucketChanges;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+
+/** Gives a bucket a policy in the place of the one before; only its owner can. */
+public final class PutBucketPolicy implements Operation {
+    /** The longest policy, which has twice as many bytes in UTF-16. */
+    private static final int MAX_BYTES = 2 * BucketPolicy.MAX_BYTES + 2;
+
+    private static final OperationSpec SPEC = new OperationSpec(
+            "PutBucketPolicy",
+            Route.of("PUT", Route.Kind.BUCKET, "policy"),
+            Set.of("s3:PutBucketPolicy"),
+            BodyPolicy.document(MAX_BYTES));
+
+    private static final int NO_CONTENT = 204;
+
+    private final Buckets buckets;
+    private final BucketChanges changes;
+    private final KnownAccounts accounts;
+    private final PublicBlocks blocks;
+
+    public PutBucketPolicy(Buckets buckets, BucketChanges changes, KnownAccounts accounts, PublicBlocks blocks) {
+        this.buckets = buckets;
+        this.changes = changes;
+        this.accounts = accounts;
+        this.blocks = blocks;
+    }
+
+    @Override
+    public OperationSpec spec() {
+        return SPEC;
+    }
+
+    @Override
+    public S3Response handle(Request request) throws RequestException, IOException {
+        ByteBuffer document = Documents.readRequired(request);
+        Bucket bucket = Policies.ownersBucket(buckets, request);
+        if (MinioDialect.meansNoPolicy(
+                StandardCharsets.UTF_8.decode(document.duplicate()).toString())) {
+            changes.remove(bucket, DocumentKind.POLICY);
+            return S3Response.empty(NO_CONTENT, Headers.EMPTY);
+        }
+        BucketPolicy policy = BucketPolicy.parse(document, bucket);
+        if (policy.usesClaims() && !accounts.haveUsers()) {
+            // A gateway of the version before could not read the policy, and would let nobody into the bucket.
+            throw new RequestException(RequestError.UPGRADE_UNFINISHED);
+        }
+        KnownAccounts.Now known = accounts.now();
+        for (PrincipalName name : policy.principals()) {
+            if (!known.knows(name)) {
+                throw new RequestException(RequestError.MALFORMED_POLICY, "Invalid principal in policy")
+                        .with("Detail", name.text())
+                        .because("Invalid principal in policy: there is no account, user or role " + name.text());
+            }
+        }
+        if (policy.isPublic() && blocks.of(bucket).blockPublicPolicy()) {
+            throw new RequestException(RequestError.ACCESS_DENIED)
+                    .because(
+                            "the policy is public, and a public-access block (BlockPublicPolicy) or s3.public-access forbids that");
+        }
+        changes.put(bucket, DocumentKind.POLICY, policy.toBytes());
+        return S3Response.empty(NO_CONTENT, Headers.EMPTY);
+    }
+}

@@ -1,0 +1,44 @@
+package io.coffer.gateway.api.s3.operation.bucket;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.TagSet;
+import io.coffer.gateway.core.xml.Tagging;
+import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.object.BucketChanges;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** The tags of a bucket; one without any is as if it never had some. */
+record TaggingCodec(BucketDocuments documents, BucketChanges changes) implements RemovableCodec<Tagging> {
+    @Override
+    public Tagging parse(ByteBuffer document, Request request) throws RequestException {
+        return Tagging.parse(document, TagSet.Kind.BUCKET);
+    }
+
+    @Override
+    public @Nullable Tagging find(Bucket bucket) throws RequestException {
+        return documents.find(bucket, DocumentKind.TAGGING, Tagging.class, Tagging::parseStored);
+    }
+
+    @Override
+    public void put(Bucket bucket, Tagging asked, Request request) throws RequestException {
+        if (asked.tags().tags().isEmpty()) {
+            remove(bucket);
+        } else {
+            changes.put(bucket, DocumentKind.TAGGING, asked.toXml());
+        }
+    }
+
+    @Override
+    public void remove(Bucket bucket) throws RequestException {
+        changes.remove(bucket, DocumentKind.TAGGING);
+    }
+
+    @Override
+    public ByteBuffer toXml(Tagging found) {
+        return found.toXml();
+    }
+}

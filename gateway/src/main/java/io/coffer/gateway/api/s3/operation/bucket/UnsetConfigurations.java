@@ -1,0 +1,141 @@
+package io.coffer.gateway.api.s3.operation.bucket;
+
+import io.coffer.gateway.access.request.Documents;
+import io.coffer.gateway.api.s3.operation.Buckets;
+import io.coffer.gateway.api.s3.operation.Limits;
+import io.coffer.gateway.api.s3.operation.OperationSpec;
+import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
+import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.bucket.BucketConfigurations.Row;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.xml.EmptyDocument;
+import io.coffer.gateway.core.xml.XmlWriter;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Configurations of buckets that nobody can set yet. Tools that manage buckets read all of them before they change one, and delete them or
+ * switch them off whether there are any or not; they take anything but S3's own answers for a failure.
+ */
+final class UnsetConfigurations {
+    private static final String CANT_BE_SET = "answers what S3 answers where nobody has set it; it can't be set yet";
+    private static final String NOTHING_TO_DELETE = "answers what S3 answers where nobody has set it";
+    private static final String OFF_ONLY =
+            "an empty document, which switches it off, is taken; it can't be switched on yet";
+
+    private static final int OK = 200;
+    private static final int NO_CONTENT = 204;
+
+    private final Buckets buckets;
+    private final List<Row> rows = new ArrayList<>();
+
+    private UnsetConfigurations(Buckets buckets) {
+        this.buckets = buckets;
+    }
+
+    static List<Row> all(Buckets buckets) {
+        UnsetConfigurations table = new UnsetConfigurations(buckets);
+        table.fill();
+        return table.rows;
+    }
+
+    private void fill() {
+        XmlWriter abac = new XmlWriter().root("AbacStatus").element("Status", "Disabled");
+        told("GetBucketAbac", "abac", "s3:GetBucketAbac", abac.close("AbacStatus"));
+
+        XmlWriter notification = new XmlWriter().rootElement("NotificationConfiguration", "");
+        told("GetBucketNotificationConfiguration", "notification", "s3:GetBucketNotification", notification);
+        off(
+                "PutBucketNotificationConfiguration",
+                "notification",
+                "s3:PutBucketNotification",
+                "NotificationConfiguration");
+
+        String table = "s3:GetBucketMetadataTableConfiguration";
+        RequestError noTable = RequestError.METADATA_CONFIGURATION_NOT_FOUND;
+        missing("GetBucketMetadataConfiguration", "metadataConfiguration", table, noTable);
+        missing("GetBucketMetadataTableConfiguration", "metadataTable", table, noTable);
+
+        RequestError noReplication = RequestError.REPLICATION_CONFIGURATION_NOT_FOUND;
+        missing("GetBucketReplication", "replication", "s3:GetReplicationConfiguration", noReplication);
+        delete("DeleteBucketReplication", "replication", "s3:PutReplicationConfiguration");
+
+        several("Analytics", "analytics", "ListBucketAnalyticsConfigurationResult");
+        several("IntelligentTiering", "intelligent-tiering", "ListBucketIntelligentTieringConfigurationsOutput");
+        several("Inventory", "inventory", "ListInventoryConfigurationsResult");
+        several("Metrics", "metrics", "ListMetricsConfigurationsResult");
+    }
+
+    /** Of which a bucket may have several, by their ids. */
+    private void several(String kind, String subresource, String root) {
+        String reading = "s3:Get" + kind + "Configuration";
+        XmlWriter none =
+                new XmlWriter().root(root).element("IsTruncated", false).close(root);
+        told("ListBucket" + kind + "Configurations", subresource, reading, none);
+        ConfigurationOperation.Work absent = refusal(RequestError.NO_SUCH_CONFIGURATION);
+        Route one = Route.of("GET", Route.Kind.BUCKET, subresource).withQuery("id", "");
+        add("GetBucket" + kind + "Configuration", one, reading, BodyPolicy.NONE, absent, CANT_BE_SET);
+        Route gone = Route.of("DELETE", Route.Kind.BUCKET, subresource).withQuery("id", "");
+        String changing = "s3:Put" + kind + "Configuration";
+        add("DeleteBucket" + kind + "Configuration", gone, changing, BodyPolicy.NONE, absent, NOTHING_TO_DELETE);
+    }
+
+    /** What S3 answers by default. */
+    private void told(String name, String subresource, String action, XmlWriter document) {
+        ByteBuffer whole = document.document();
+        read(name, subresource, action, (_, _) -> S3Response.xml(OK, Headers.EMPTY, whole.duplicate()));
+    }
+
+    private void missing(String name, String subresource, String action, RequestError error) {
+        read(name, subresource, action, refusal(error));
+    }
+
+    private void read(String name, String subresource, String action, ConfigurationOperation.Work work) {
+        add(name, Route.of("GET", Route.Kind.BUCKET, subresource), action, BodyPolicy.NONE, work, CANT_BE_SET);
+    }
+
+    private static ConfigurationOperation.Work refusal(RequestError error) {
+        return (bucket, _) -> {
+            throw new RequestException(error).with("BucketName", bucket.name());
+        };
+    }
+
+    private void delete(String name, String subresource, String action) {
+        add(
+                name,
+                Route.of("DELETE", Route.Kind.BUCKET, subresource),
+                action,
+                BodyPolicy.NONE,
+                (_, _) -> S3Response.empty(NO_CONTENT, Headers.EMPTY),
+                NOTHING_TO_DELETE);
+    }
+
+    /** What has no DELETE: an empty document switches it off, which it is. */
+    private void off(String name, String subresource, String action, String root) {
+        add(
+                name,
+                Route.of("PUT", Route.Kind.BUCKET, subresource),
+                action,
+                BodyPolicy.document(Limits.MAX_LIST_BYTES),
+                (_, request) -> {
+                    if (!EmptyDocument.is(Documents.readRequired(request), root)) {
+                        throw new RequestException(
+                                        RequestError.NOT_IMPLEMENTED, name + " can only switch it off on this server")
+                                .with("Operation", name);
+                    }
+                    return S3Response.empty(OK, Headers.EMPTY);
+                },
+                OFF_ONLY);
+    }
+
+    private void add(
+            String name, Route route, String action, BodyPolicy body, ConfigurationOperation.Work work, String limits) {
+        OperationSpec spec = new OperationSpec(name, route, Set.of(action), body);
+        rows.add(new Row(new ConfigurationOperation(spec, buckets, work), limits));
+    }
+}

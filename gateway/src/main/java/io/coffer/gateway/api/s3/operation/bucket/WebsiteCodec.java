@@ -1,0 +1,42 @@
+package io.coffer.gateway.api.s3.operation.bucket;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.xml.WebsiteConfiguration;
+import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.object.BucketChanges;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** How a bucket is served as a website. */
+record WebsiteCodec(BucketDocuments documents, BucketChanges changes) implements RemovableCodec<WebsiteConfiguration> {
+    @Override
+    public WebsiteConfiguration parse(ByteBuffer document, Request request) throws RequestException {
+        return WebsiteConfiguration.parse(document);
+    }
+
+    @Override
+    public @Nullable WebsiteConfiguration find(Bucket bucket) throws RequestException {
+        return documents.find(bucket, DocumentKind.WEBSITE, WebsiteConfiguration.class, WebsiteConfiguration::parse);
+    }
+
+    @Override
+    public void put(Bucket bucket, WebsiteConfiguration asked, Request request) throws RequestException {
+        changes.put(bucket, DocumentKind.WEBSITE, asked.toXml());
+    }
+
+    @Override
+    public void remove(Bucket bucket) throws RequestException {
+        // A cluster whose upgrade is not finished has no websites, and would refuse the command.
+        if (bucket.settings().revisionOf(DocumentKind.WEBSITE) != 0) {
+            changes.remove(bucket, DocumentKind.WEBSITE);
+        }
+    }
+
+    @Override
+    public ByteBuffer toXml(WebsiteConfiguration found) {
+        return found.toXml();
+    }
+}

@@ -1,0 +1,96 @@
+package io.coffer.gateway.api.s3.operation.object;
+
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.AppendableObjects;
+import io.coffer.gateway.core.http.Headers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a request asks for an append. The four dialects differ in how they name the place and in what their answers say.
+ *
+ * @param offset the size that the object must have, or {@link #ANYWHERE}
+ */
+record AppendForm(Dialect dialect, long offset) {
+    /** The offset that fits every object. */
+    static final long ANYWHERE = -1;
+
+    /** Amazon's header for the size that the object must have. */
+    static final String OFFSET = "x-amz-write-offset-bytes";
+
+    private static final String POSITION = "position";
+
+    enum Dialect {
+        /** {@code x-amz-write-offset-bytes: N}. */
+        AMAZON,
+        /** {@code ?append&position=N}. */
+        CEPH,
+        /** {@code Range: bytes=-1-}. */
+        ECS,
+        /** {@code ?append}, as Kontenum and Wasabi have it. */
+        KONTENUM
+    }
+
+    /** The form of a PUT without a subresource; null if it writes a whole object. */
+    static @Nullable AppendForm ofPut(Request request) throws RequestException {
+        Headers headers = request.headers();
+        if (request.method().equals("POST")) {
+            PartialWrites.refuseAppend(headers);
+        }
+        boolean atTheEnd = PartialWrites.isAppend(headers, request.body().length());
+        String offset = headers.first(OFFSET);
+        if (offset != null) {
+            return new AppendForm(Dialect.AMAZON, number(OFFSET, offset));
+        }
+        return atTheEnd ? new AppendForm(Dialect.ECS, ANYWHERE) : null;
+    }
+
+    /** The form of a {@code PUT ?append}. */
+    static AppendForm ofSubresource(Request request) throws RequestException {
+        AppendForm byHeaders = ofPut(request);
+        String position = request.query().first(POSITION);
+        if (position == null) {
+            return byHeaders == null ? new AppendForm(Dialect.KONTENUM, ANYWHERE) : byHeaders;
+        }
+        if (request.headers().contains(OFFSET)) {
+            throw RequestException.invalidArgument("Give a position or a write offset, not both.", POSITION, position);
+        }
+        return new AppendForm(Dialect.CEPH, number(POSITION, position));
+    }
+
+    private static long number(String name, String value) throws RequestException {
+        try {
+            long offset = Long.parseLong(value);
+            if (offset >= 0) {
+                return offset;
+            }
+        } catch (NumberFormatException e) {
+            // refused below, as is a negative one
+        }
+        throw RequestException.invalidArgument("The write offset must be a number of bytes", name, value);
+    }
+
+    /** The attributes of an object that this append creates. */
+    ObjectAttributes onto(ObjectAttributes given) {
+        return dialect == Dialect.CEPH ? AppendableObjects.marked(given) : given;
+    }
+
+    /** The refusal of an append to an object that has this size, and not the one that the request names. */
+    RequestException wrongOffset(long size) {
+        return dialect == Dialect.CEPH
+                ? new RequestException(RequestError.POSITION_NOT_EQUAL_TO_LENGTH)
+                        .withHeader(AppendableObjects.NEXT_POSITION, Long.toString(size))
+                : new RequestException(RequestError.INVALID_WRITE_OFFSET);
+    }
+
+    /** Adds what this dialect's clients read from the answer to an append whose bytes lie between the two offsets. */
+    void answer(long start, long end, Headers.Builder response) {
+        switch (dialect) {
+            case CEPH -> response.add(AppendableObjects.NEXT_POSITION, Long.toString(end));
+            case ECS -> response.add("x-emc-append-offset", Long.toString(start));
+            case AMAZON, KONTENUM -> {}
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.coffer.gateway.api.s3.operation.object;
+
+import io.coffer.common.metadata.object.VersionChange;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.AccessQuestion;
+import io.coffer.gateway.access.request.Permit;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.s3.operation.Buckets;
+import io.coffer.gateway.api.s3.operation.OperationSpec;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.VersionIds;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.store.metadata.MetadataService;
+
+/** Changes of versions that stand in bodies, and which policies may allow or deny for what they are. */
+final class BodyChanges {
+    private final Buckets buckets;
+    private final AccessCheck access;
+    private final ObjectVersions versions;
+
+    BodyChanges(MetadataService metadata, Buckets buckets, AccessCheck access) {
+        this.buckets = buckets;
+        this.access = access;
+        this.versions = new ObjectVersions(metadata, buckets);
+    }
+
+    /** Makes the change if it is allowed; the headers name the version. */
+    Headers make(Request request, OperationSpec spec, VersionSelector version, VersionChange change)
+            throws RequestException {
+        Permit permit = access.require(new AccessQuestion(
+                request,
+                spec.actions(),
+                request.target(),
+                buckets.of(request),
+                request.query().first(VersionIds.PARAMETER),
+                change));
+        return versions.change(request.with(permit), version, change);
+    }
+}

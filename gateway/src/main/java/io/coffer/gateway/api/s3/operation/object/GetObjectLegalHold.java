@@ -1,0 +1,50 @@
+package io.coffer.gateway.api.s3.operation.object;
+
+import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.s3.operation.Buckets;
+import io.coffer.gateway.api.s3.operation.Operation;
+import io.coffer.gateway.api.s3.operation.OperationSpec;
+import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
+import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.xml.RetentionXml;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.util.Set;
+
+/** Tells whether a version is held. */
+public final class GetObjectLegalHold implements Operation {
+    private static final OperationSpec SPEC = new OperationSpec(
+            "GetObjectLegalHold",
+            Route.of("GET", Route.Kind.OBJECT, "legal-hold"),
+            Set.of("s3:GetObjectLegalHold"),
+            BodyPolicy.NONE);
+
+    private final MetadataService metadata;
+    private final ObjectVersions versions;
+
+    public GetObjectLegalHold(MetadataService metadata, Buckets buckets) {
+        this.metadata = metadata;
+        this.versions = new ObjectVersions(metadata, buckets);
+    }
+
+    @Override
+    public OperationSpec spec() {
+        return SPEC;
+    }
+
+    @Override
+    public S3Response handle(Request request) throws RequestException {
+        VersionSelector version = ObjectVersions.version(request);
+        ObjectVersions.Found found = versions.get(request, version);
+        found.requireLocks();
+        VersionLock lock = found.attributes().lock();
+        if (!lock.hold() && !lock.released() && metadata.hasReached(VersionLock.releasedSince())) {
+            throw new RequestException(RequestError.NO_SUCH_OBJECT_LOCK_CONFIGURATION);
+        }
+        return S3Response.xml(200, found.headers(), RetentionXml.hold(lock.hold()));
+    }
+}

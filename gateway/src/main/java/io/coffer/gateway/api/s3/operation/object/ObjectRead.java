@@ -1,0 +1,270 @@
+package io.coffer.gateway.api.s3.operation.object;
+
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.upload.ObjectPart;
+import io.coffer.common.metadata.upload.UploadQuery;
+import io.coffer.gateway.access.encryption.ObjectEncryption;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.AccessQuestion;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.s3.operation.Buckets;
+import io.coffer.gateway.api.s3.operation.ExpiryHeaders;
+import io.coffer.gateway.api.s3.operation.ObjectErrors;
+import io.coffer.gateway.api.s3.operation.PartNumbers;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.AppendableObjects;
+import io.coffer.gateway.core.header.ChecksumFields;
+import io.coffer.gateway.core.header.CustomerKey;
+import io.coffer.gateway.core.header.EncryptionHeaders;
+import io.coffer.gateway.core.header.Keys;
+import io.coffer.gateway.core.header.ReadConditions;
+import io.coffer.gateway.core.header.RequestedRange;
+import io.coffer.gateway.core.header.ResponseOverrides;
+import io.coffer.gateway.core.header.UnofferedHeaders;
+import io.coffer.gateway.core.header.VersionIds;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.payload.DataKeys;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What GetObject and HeadObject have in common: which bytes of which version are asked for, whether the conditions hold, and the
+ * head of the answer. Order of refusals: the request itself, then whether the object is there, then conditions, then the range.
+ */
+final class ObjectRead {
+    private static final int OK = 200;
+    private static final int PARTIAL_CONTENT = 206;
+    private static final int NOT_MODIFIED = 304;
+
+    private static final Set<String> READ_TAGS = Set.of("s3:GetObjectTagging");
+    private static final Set<String> READ_RETENTION = Set.of("s3:GetObjectRetention");
+    private static final Set<String> READ_HOLD = Set.of("s3:GetObjectLegalHold");
+
+    private final MetadataService metadata;
+    private final Buckets buckets;
+    private final AccessCheck access;
+    private final ObjectEncryption encryption;
+    private final ExpiryHeaders expiry;
+
+    ObjectRead(
+            MetadataService metadata,
+            Buckets buckets,
+            AccessCheck access,
+            ObjectEncryption encryption,
+            ExpiryHeaders expiry) {
+        this.metadata = metadata;
+        this.buckets = buckets;
+        this.access = access;
+        this.encryption = encryption;
+        this.expiry = expiry;
+    }
+
+    /**
+     * What was found.
+     *
+     * @param status 200, 206 or 304
+     * @param length of the body; at 304 there is none
+     * @param keys of its bytes; null when they aren't encrypted
+     */
+    record Found(
+            int status,
+            Headers headers,
+            long length,
+            Bucket bucket,
+            ObjectReply reply,
+            @Nullable DataKeys keys) {
+        boolean hasBody() {
+            return status != NOT_MODIFIED;
+        }
+    }
+
+    /** @param withBytes whether the answer's runs are wanted; a HEAD of the whole does without */
+    Found find(Request request, boolean withBytes) throws RequestException {
+        Headers headers = request.headers();
+        String key = request.key();
+        Keys.check(key);
+        UnofferedHeaders.refuse(headers);
+        EncryptionHeaders.refuseMethod(headers);
+        VersionSelector version = VersionIds.of(request.query().first(VersionIds.PARAMETER));
+        Map<String, String> overrides =
+                ResponseOverrides.parse(request.query()::first, request.identity() instanceof Identity.Signed);
+        int part = PartNumbers.ofRead(request);
+        String rangeHeader = headers.first("Range");
+        if (part > 0 && rangeHeader != null) {
+            throw new RequestException(
+                    RequestError.INVALID_REQUEST, "Cannot specify both Range header and partNumber query parameter");
+        }
+        RequestedRange range =
+                rangeHeader == null ? null : RequestedRange.parse(rangeHeader).orElse(null);
+
+        Bucket bucket = buckets.of(request);
+        Window whole = withBytes ? new Window.Range(0, Long.MAX_VALUE) : Window.NONE;
+        Checked checked = lookUp(request, bucket, version, window(part, range, whole));
+        if (range != null && checked.modified() && !checked.isRangeCurrent(headers)) {
+            // The key may have another version by now, or none.
+            range = null;
+            checked = lookUp(request, bucket, version, whole);
+        }
+        ObjectReply reply = checked.reply();
+        ObjectVersion found = reply.version();
+        DataKeys keys = checked.keys();
+        if (!checked.modified()) {
+            return new Found(NOT_MODIFIED, ObjectHead.notModified(bucket, found), 0, bucket, reply, keys);
+        }
+        if (range instanceof RequestedRange.Suffix(long last) && last > 0 && found.size() == 0) {
+            // All bytes that there are, which is how programs begin that read a file from its end.
+            range = null;
+        }
+        if (range != null && reply.length() == 0) {
+            throw unsatisfiable(String.valueOf(rangeHeader), found.size());
+        }
+        long length = range == null && part == 0 ? found.size() : reply.length();
+        Headers.Builder response = new Headers.Builder();
+        ObjectHead.write(bucket, found, shown(request, bucket, found.attributes()), overrides, response);
+        ObjectEncryption.write(request, found, response);
+        AppendableObjects.write(found, request.switches(), response);
+        if (version instanceof VersionSelector.Latest) {
+            expiry.ofObject(bucket, key, found.size(), found.attributes().tags(), found.modifiedMillis(), response);
+        }
+        boolean partial = (range != null || part > 0) && length > 0;
+        if (partial) {
+            response.add(
+                    "Content-Range",
+                    "bytes " + reply.offset() + "-" + (reply.offset() + length - 1) + "/" + found.size());
+        }
+        if (part > 0 && found.parts() > 0) {
+            response.add("x-amz-mp-parts-count", Integer.toString(found.parts()));
+        }
+        if (range == null && ChecksumFields.askedFor(headers)) {
+            int number = reply.part() == 0 ? part : reply.part();
+            checksum(bucket, found, version, number, response);
+        }
+        return new Found(partial ? PARTIAL_CONTENT : OK, response.build(), length, bucket, reply, keys);
+    }
+
+    /**
+     * A version that the request may read.
+     *
+     * @param modified false if the client has it already
+     */
+    private record Checked(ObjectReply reply, @Nullable DataKeys keys, boolean modified) {
+        boolean isRangeCurrent(Headers headers) {
+            return ReadConditions.isRangeCurrent(
+                    headers, reply.version().etag(), reply.version().modifiedMillis());
+        }
+    }
+
+    /** Looks a version up and makes every check that depends on it. */
+    private Checked lookUp(Request request, Bucket bucket, VersionSelector version, Window window)
+            throws RequestException {
+        ObjectReply reply = ask(bucket, request.key(), version, window);
+        ObjectVersion found = reply.version();
+        if (found.deleteMarker()) {
+            throw ObjectErrors.deleteMarker(found, version, request.method());
+        }
+        request.permit().check(found);
+        request.notes().hasSize(found.size());
+        DataKeys keys = encryption.ofRead(request, found, CustomerKey.Place.TARGET);
+        ReadConditions conditions = ReadConditions.of(request.headers());
+        return switch (conditions.check(found.etag(), found.modifiedMillis(), request.nowMillis())) {
+            case ReadConditions.Outcome.Holds() -> new Checked(reply, keys, true);
+            case ReadConditions.Outcome.NotModified _ -> new Checked(reply, keys, false);
+            case ReadConditions.Outcome.Failed(String condition) ->
+                throw new RequestException(RequestError.PRECONDITION_FAILED).with("Condition", condition);
+        };
+    }
+
+    /** What the client may know: of tags, retention and holds only who may ask for them is told with a read. */
+    private ObjectAttributes shown(Request request, Bucket bucket, ObjectAttributes all) throws RequestException {
+        VersionLock lock = all.lock();
+        if (all.tags().isEmpty() && lock.equals(VersionLock.NONE)) {
+            return all;
+        }
+        Map<String, String> tags = !all.tags().isEmpty() && may(request, bucket, READ_TAGS) ? all.tags() : Map.of();
+        boolean tellsHold = (lock.hold() || lock.released()) && may(request, bucket, READ_HOLD);
+        VersionLock told = (lock.mode() == null || may(request, bucket, READ_RETENTION) ? lock : VersionLock.NONE)
+                .withHoldOf(tellsHold ? lock : VersionLock.NONE);
+        return all.withTags(tags).withLock(told);
+    }
+
+    private boolean may(Request request, Bucket bucket, Set<String> actions) throws RequestException {
+        String versionId = request.query().first(VersionIds.PARAMETER);
+        return access.ask(new AccessQuestion(request, actions, request.target(), bucket, versionId)) != null;
+    }
+
+    private ObjectReply ask(Bucket bucket, String key, VersionSelector version, Window window) throws RequestException {
+        try {
+            return metadata.ask(bucket, key, partition -> new ObjectQuery.GetObject(partition, key, version, window));
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_PART && window instanceof Window.Part(int number)) {
+                int parts = ask(bucket, key, version, Window.NONE).version().parts();
+                throw new RequestException(RequestError.INVALID_PART_NUMBER)
+                        .with("ActualPartCount", Integer.toString(Math.max(1, parts)))
+                        .with("PartNumberRequested", Integer.toString(number));
+            }
+            throw ObjectErrors.refused(e, key, version);
+        }
+    }
+
+    private static Window window(int part, @Nullable RequestedRange range, Window whole) {
+        if (part > 0) {
+            return new Window.Part(part);
+        }
+        return switch (range) {
+            case null -> whole;
+            case RequestedRange.Suffix(long length) -> new Window.Suffix(length);
+            case RequestedRange.Slice(long first, long last) ->
+                new Window.Range(first, last == Long.MAX_VALUE ? Long.MAX_VALUE - first : last - first + 1);
+        };
+    }
+
+    private static RequestException unsatisfiable(String range, long size) {
+        return new RequestException(RequestError.INVALID_RANGE)
+                .with("RangeRequested", range)
+                .with("ActualObjectSize", Long.toString(size))
+                .withHeader("Content-Range", "bytes */" + size);
+    }
+
+    /**
+     * A range has no checksum; a part has its own, where the parts have any.
+     *
+     * @param part the number with which the part was uploaded; 0 for the whole object
+     */
+    private void checksum(
+            Bucket bucket, ObjectVersion found, VersionSelector version, int part, Headers.Builder response)
+            throws RequestException {
+        StoredChecksum checksum = found.checksum();
+        if (part == 0 || found.parts() == 0 || checksum == null) {
+            ChecksumFields.write(checksum, found.parts(), response);
+            return;
+        }
+        try {
+            List<ObjectPart> parts = metadata.ask(
+                            bucket,
+                            found.key(),
+                            partition -> new UploadQuery.ListObjectParts(partition, found.key(), version, part - 1, 1))
+                    .parts();
+            StoredChecksum own = parts.isEmpty() ? null : parts.getFirst().checksum();
+            if (own != null && own.algorithm() == checksum.algorithm()) {
+                ChecksumFields.writePart(own, checksum.type(), response);
+            }
+        } catch (RefusedException e) {
+            throw ObjectErrors.refused(e, found.key(), version);
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.coffer.gateway.api.s3.operation.object;
+
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.gateway.access.grants.AccessLists;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.s3.operation.Buckets;
+import io.coffer.gateway.api.s3.operation.Limits;
+import io.coffer.gateway.api.s3.operation.Operation;
+import io.coffer.gateway.api.s3.operation.OperationSpec;
+import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
+import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.core.acl.AclMode;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.io.IOException;
+import java.util.Set;
+
+/** Replaces the grants of a version of an object, by a canned list, by headers or by a document; its owner stays. */
+public final class PutObjectAcl implements Operation {
+    private static final OperationSpec SPEC = new OperationSpec(
+            "PutObjectAcl",
+            Route.of("PUT", Route.Kind.OBJECT, "acl"),
+            Set.of("s3:PutObjectAcl"),
+            BodyPolicy.document(Limits.MAX_LIST_BYTES));
+
+    private final Buckets buckets;
+    private final AccessLists lists;
+    private final ObjectGrants grants;
+
+    public PutObjectAcl(MetadataService metadata, Buckets buckets, AccessLists lists) {
+        this.buckets = buckets;
+        this.lists = lists;
+        this.grants = new ObjectGrants(metadata);
+    }
+
+    @Override
+    public OperationSpec spec() {
+        return SPEC;
+    }
+
+    @Override
+    public S3Response handle(Request request) throws RequestException, IOException {
+        VersionSelector asked = ObjectVersions.version(request);
+        Bucket bucket = buckets.of(request);
+        ObjectVersion found = grants.find(bucket, request, asked);
+        AccessControlList list = lists.ofReplacement(request, bucket, found.owner());
+        if (list != null) {
+            lists.requireForObject(bucket, list, request);
+            if (AccessLists.mode(request) == AclMode.FULL) {
+                grants.set(bucket, request, new VersionSelector.Exact(found.version()), list);
+            }
+        }
+        Headers.Builder response = new Headers.Builder();
+        ObjectHead.versionId(bucket, found, response);
+        return S3Response.empty(200, response.build());
+    }
+}

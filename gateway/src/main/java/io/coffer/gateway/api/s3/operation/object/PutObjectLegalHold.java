@@ -1,0 +1,47 @@
+package io.coffer.gateway.api.s3.operation.object;
+
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.Documents;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.s3.operation.Buckets;
+import io.coffer.gateway.api.s3.operation.Limits;
+import io.coffer.gateway.api.s3.operation.Operation;
+import io.coffer.gateway.api.s3.operation.OperationSpec;
+import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
+import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.xml.RetentionXml;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.io.IOException;
+import java.util.Set;
+
+/** Holds a version until that is taken back. */
+public final class PutObjectLegalHold implements Operation {
+    private static final OperationSpec SPEC = new OperationSpec(
+            "PutObjectLegalHold",
+            Route.of("PUT", Route.Kind.OBJECT, "legal-hold"),
+            Set.of("s3:PutObjectLegalHold"),
+            BodyPolicy.document(Limits.MAX_SETTING_BYTES),
+            true);
+
+    private final BodyChanges changes;
+
+    /** @param access decides about what the body wants */
+    public PutObjectLegalHold(MetadataService metadata, Buckets buckets, AccessCheck access) {
+        this.changes = new BodyChanges(metadata, buckets, access);
+    }
+
+    @Override
+    public OperationSpec spec() {
+        return SPEC;
+    }
+
+    @Override
+    public S3Response handle(Request request) throws RequestException, IOException {
+        VersionSelector version = ObjectVersions.version(request);
+        return S3Response.empty(
+                200, changes.make(request, SPEC, version, RetentionXml.parseHold(Documents.readPromised(request))));
+    }
+}

@@ -1,0 +1,54 @@
+package io.coffer.gateway.api.s3.operation.object;
+
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.Documents;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.s3.operation.Buckets;
+import io.coffer.gateway.api.s3.operation.DeleteConditions;
+import io.coffer.gateway.api.s3.operation.Limits;
+import io.coffer.gateway.api.s3.operation.Operation;
+import io.coffer.gateway.api.s3.operation.OperationSpec;
+import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
+import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.xml.RetentionXml;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.io.IOException;
+import java.util.Set;
+
+/** Sets, prolongs or takes back how long a version is retained. */
+public final class PutObjectRetention implements Operation {
+    private static final OperationSpec SPEC = new OperationSpec(
+            "PutObjectRetention",
+            Route.of("PUT", Route.Kind.OBJECT, "retention"),
+            Set.of("s3:PutObjectRetention"),
+            BodyPolicy.document(Limits.MAX_SETTING_BYTES),
+            true);
+
+    private final BodyChanges changes;
+
+    /** @param access decides about what the body wants */
+    public PutObjectRetention(MetadataService metadata, Buckets buckets, AccessCheck access) {
+        this.changes = new BodyChanges(metadata, buckets, access);
+    }
+
+    @Override
+    public OperationSpec spec() {
+        return SPEC;
+    }
+
+    @Override
+    public S3Response handle(Request request) throws RequestException, IOException {
+        VersionSelector version = ObjectVersions.version(request);
+        boolean bypassing = DeleteConditions.bypasses(request.headers());
+        return S3Response.empty(
+                200,
+                changes.make(
+                        request,
+                        SPEC,
+                        version,
+                        RetentionXml.parseRetention(Documents.readPromised(request), bypassing)));
+    }
+}

@@ -1,0 +1,139 @@
+package io.coffer.gateway.api.s3.operation.service;
+
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.AccessQuestion;
+import io.coffer.gateway.access.request.Permit;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.api.s3.operation.ContinuationToken;
+import io.coffer.gateway.api.s3.operation.Limits;
+import io.coffer.gateway.api.s3.operation.ListParameters;
+import io.coffer.gateway.api.s3.operation.Operation;
+import io.coffer.gateway.api.s3.operation.OperationSpec;
+import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
+import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.xml.ListBucketsResult;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Refusals;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the buckets of the account that asks: all of them, or as MinIO does, those that the sender may list or locate. */
+public final class ListBuckets implements Operation {
+    private static final OperationSpec SPEC = new OperationSpec(
+            "ListBuckets", Route.of("GET", Route.Kind.SERVICE), Set.of("s3:ListAllMyBuckets"), BodyPolicy.NONE);
+
+    private final MetadataService metadata;
+    private final AccessCheck access;
+
+    public ListBuckets(MetadataService metadata, AccessCheck access) {
+        this.access = access;
+        this.metadata = metadata;
+    }
+
+    @Override
+    public OperationSpec spec() {
+        return SPEC;
+    }
+
+    @Override
+    public S3Response handle(Request request) throws RequestException {
+        Account account = switch (request.identity()) {
+            case Identity.Signed signed -> signed.account();
+            case Identity.Anonymous() -> throw new RequestException(RequestError.ACCESS_DENIED);
+        };
+        String prefix = request.query().first("prefix");
+        String token = ListParameters.text(request, "continuation-token");
+        String after = token.isEmpty() ? "" : ContinuationToken.parse(token);
+        String region = ListParameters.text(request, "bucket-region");
+        int limit = limit(request.query().first("max-buckets"));
+        BucketQuery.ListBuckets query =
+                new BucketQuery.ListBuckets(account.id(), prefix == null ? "" : prefix, after, region, limit);
+        Page page = request.permit() instanceof Permit.Any ? all(query) : accessible(request, query);
+        List<Bucket> visible = page.buckets().stream()
+                .filter(bucket -> bucket.state() != Bucket.State.CREATING)
+                .toList();
+        String next =
+                page.truncated() ? ContinuationToken.of(page.buckets().getLast().qualifiedName()) : null;
+        String owner = request.switches().get(Switch.EMPTY_OWNER) ? null : account.canonicalId();
+        return S3Response.xml(200, Headers.EMPTY, new ListBucketsResult(owner, visible, prefix, next).toXml());
+    }
+
+    private record Page(List<Bucket> buckets, boolean truncated) {}
+
+    private Page all(BucketQuery.ListBuckets query) throws RequestException {
+        BucketsReply reply = ask(query);
+        return new Page(reply.buckets(), reply.truncated());
+    }
+
+    /** Reads on until the page is full, because the continuation token must not name a hidden bucket. */
+    private Page accessible(Request request, BucketQuery.ListBuckets query) throws RequestException {
+        List<Bucket> shown = new ArrayList<>();
+        String after = query.after();
+        while (true) {
+            BucketsReply reply = ask(new BucketQuery.ListBuckets(
+                    query.owner(), query.prefix(), after, query.region(), Limits.MAX_BUCKETS));
+            for (Bucket bucket : reply.buckets()) {
+                if (may(request, "s3:ListBucket", bucket) || may(request, "s3:GetBucketLocation", bucket)) {
+                    if (shown.size() == query.limit()) {
+                        return new Page(shown, true);
+                    }
+                    shown.add(bucket);
+                }
+                after = bucket.qualifiedName();
+            }
+            if (!reply.truncated()) {
+                if (shown.isEmpty() && query.after().isEmpty() && query.prefix().isEmpty()) {
+                    throw new RequestException(RequestError.ACCESS_DENIED)
+                            .because(
+                                    "the sender may see only the buckets that it may list or locate, and there is none");
+                }
+                return new Page(shown, false);
+            }
+        }
+    }
+
+    private boolean may(Request request, String action, Bucket bucket) throws RequestException {
+        Target target = new Target.BucketTarget(bucket.name());
+        return access.ask(new AccessQuestion(request, Set.of(action), target, bucket, null)) != null;
+    }
+
+    private BucketsReply ask(BucketQuery.ListBuckets query) throws RequestException {
+        try {
+            return metadata.ask(query);
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    private static int limit(@Nullable String text) throws RequestException {
+        if (text == null || text.isEmpty()) {
+            return Limits.MAX_BUCKETS;
+        }
+        try {
+            int limit = Integer.parseInt(text);
+            if (limit >= 1 && limit <= Limits.MAX_BUCKETS) {
+                return limit;
+            }
+        } catch (NumberFormatException e) {
+            // refused below
+        }
+        throw RequestException.invalidArgument(
+                "Argument max-buckets must be an integer between 1 and " + Limits.MAX_BUCKETS + ".",
+                "max-buckets",
+                text);
+    }
+}

@@ -1,0 +1,46 @@
+package io.coffer.gateway.api.web;
+
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.response.S3Response;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/** The pages that the store writes itself. They run no script and load nothing, and no cache keeps them. */
+final class Html {
+    private static final Headers HEADERS = Headers.of(
+            "Content-Type", "text/html; charset=utf-8",
+            "Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'",
+            "Cache-Control", "no-store");
+
+    private static final String HEAD = """
+            <!DOCTYPE html>
+            <html lang="en">
+            <head>
+            <meta charset="utf-8">
+            <meta name="viewport" content="width=device-width, initial-scale=1">
+            <style>:root{color-scheme:light dark;font-family:system-ui,sans-serif}\
+            td,th{padding:.15em 2em .15em 0;text-align:left}.size{text-align:right}</style>
+            """;
+
+    private Html() {}
+
+    /**
+     * @param title plain text
+     * @param body HTML
+     */
+    static S3Response page(int status, Headers headers, String title, CharSequence body) {
+        String text = escape(title);
+        String page = HEAD + "<title>" + text + "</title>\n</head>\n<body>\n<h1>" + text + "</h1>\n" + body
+                + "</body>\n</html>\n";
+        Headers all = new Headers.Builder().addAll(HEADERS).addAll(headers).build();
+        return S3Response.xml(status, all, ByteBuffer.wrap(page.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** For the content of an element, or an attribute in double quotes. */
+    static String escape(String text) {
+        return text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;");
+    }
+}

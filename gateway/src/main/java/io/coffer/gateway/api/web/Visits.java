@@ -1,0 +1,221 @@
+package io.coffer.gateway.api.web;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.trace.Work;
+import io.coffer.gateway.access.request.RequestIds;
+import io.coffer.gateway.access.request.RequestObserver;
+import io.coffer.gateway.access.share.RequestPlaces;
+import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.core.audit.AuditEvent;
+import io.coffer.gateway.core.audit.AuditLog;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Exchange;
+import io.coffer.gateway.core.http.Header;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.http.RequestHead;
+import io.coffer.gateway.core.http.ResponseHead;
+import io.coffer.gateway.core.http.ResponseSink;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.feature.accesslog.AccessLog;
+import io.coffer.gateway.feature.accesslog.LoggedRequest;
+import io.coffer.gateway.feature.delivery.Visit;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.InstantSource;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The way of every request to a delivery host or a website: it gets an id and a place, its host answers it, and it is counted and
+ * recorded in the access log, and a refusal in the audit log. Visitors have places of their own, so that they cannot crowd out S3's clients. Thread-safe.
+ */
+public final class Visits {
+    private static final Logger LOG = LoggerFactory.getLogger(Visits.class);
+
+    /** As with S3: downloads wait for their clients, and are bounded by the buffers too. */
+    private static final int DOWNLOADS_PER_REQUEST = 2;
+
+    private static final Header NO_SNIFFING = new Header("X-Content-Type-Options", "nosniff");
+
+    private final Parts parts;
+    private final Semaphore work;
+    private final RequestPlaces downloads;
+    private final RequestPlaces connections;
+
+    /** What the pipeline stands on. */
+    public record Parts(RequestIds ids, RequestObserver observer, AccessLog log, AuditLog audit, InstantSource clock) {}
+
+    /** What a host does with a request. */
+    @FunctionalInterface
+    public interface Answerer {
+        /** A small body of any type is a {@link S3Response.Content.Xml} with a {@code Content-Type} among the headers. */
+        S3Response answer(Visit visit) throws RequestException;
+    }
+
+    /** How a host shows an error. The headers of the refusal belong into the answer. */
+    @FunctionalInterface
+    public interface ErrorPages {
+        S3Response page(Visit visit, RequestException refusal);
+    }
+
+    /** @param maxInFlight requests that are worked on at once; the next one is told SlowDown */
+    public Visits(Parts parts, int maxInFlight, Shares shares, RequestPlaces.Owners owners) {
+        this.connections = shares.connections();
+        this.parts = parts;
+        this.work = new Semaphore(maxInFlight);
+        this.downloads = new RequestPlaces(DOWNLOADS_PER_REQUEST * maxInFlight, owners);
+    }
+
+    /** Whether so many visitors take objects that hardly another one may. */
+    public boolean isShortOfDownloads() {
+        return downloads.isShort();
+    }
+
+    /** Answers a request. The metrics count it under the operation {@code Delivery} or {@code Website}. */
+    public void handle(Exchange exchange, LoggedRequest.Host host, Answerer answerer, ErrorPages errors) {
+        long start = System.nanoTime();
+        Visit visit = new Visit(
+                exchange.head(),
+                exchange.peer(),
+                parts.ids().nextId(),
+                parts.clock().millis());
+        try (Work.Scope scope = new Work(visit.id()).enter()) {
+            S3Response response = answer(visit, answerer, errors);
+            RequestPlaces.Place download = RequestPlaces.Place.NONE;
+            RequestPlaces.Place connection = RequestPlaces.Place.NONE;
+            if (response.content() instanceof S3Response.Content.Stream(long _, S3Response.Body object)) {
+                try {
+                    connection = connections.take(Identity.ANONYMOUS, visit.bucket());
+                    download = downloads.take(Identity.ANONYMOUS, visit.bucket());
+                } catch (RequestException e) {
+                    object.close();
+                    response = refuse(visit, errors, e);
+                }
+            }
+            long sent = -1;
+            try {
+                sent = send(exchange, visit, response);
+            } catch (IOException e) {
+                LOG.debug("the answer to a visitor broke off", e);
+            } finally {
+                download.close();
+                connection.close();
+                observe(host, visit, response.status(), sent, System.nanoTime() - start);
+            }
+        }
+    }
+
+    private S3Response answer(Visit visit, Answerer answerer, ErrorPages errors) {
+        if (!work.tryAcquire()) {
+            return refuse(visit, errors, new RequestException(RequestError.SLOW_DOWN));
+        }
+        try {
+            return answerer.answer(visit);
+        } catch (RequestException e) {
+            return refuse(visit, errors, e);
+        } catch (RuntimeException e) {
+            LOG.error("a visitor's request failed", e);
+            return refuse(visit, errors, new RequestException(RequestError.INTERNAL_ERROR));
+        } finally {
+            work.release();
+        }
+    }
+
+    private static S3Response refuse(Visit visit, ErrorPages errors, RequestException refusal) {
+        visit.refusedWith(refusal);
+        return errors.page(visit, refusal);
+    }
+
+    /** Sends an answer with the request's id, and returns the length of the body that was sent. */
+    public static long send(Exchange exchange, Visit visit, S3Response response) throws IOException {
+        Headers headers = new Headers.Builder()
+                .add("x-amz-request-id", visit.id())
+                .add(NO_SNIFFING)
+                .addAll(visit.answerHeaders())
+                .addAll(response.headers())
+                .build();
+        ResponseHead head = new ResponseHead(response.status(), headers);
+        switch (response.content()) {
+            case S3Response.Content.Stream(long length, S3Response.Body body) -> {
+                try (body;
+                        ResponseSink sink = exchange.begin(head, length)) {
+                    body.writeTo(sink);
+                }
+                return length;
+            }
+            case S3Response.Content.Xml(ByteBuffer document) -> {
+                int length = document.remaining();
+                if (!visit.isHead()) {
+                    exchange.respond(head, document);
+                    return length;
+                }
+                exchange.respondHead(head, length);
+            }
+            case S3Response.Content.Length(long length) -> exchange.respondHead(head, length);
+            case S3Response.Content.Empty() -> exchange.respondHead(head, 0);
+            case S3Response.Content.Slow _ -> throw new IllegalArgumentException("visitors get no slow documents");
+        }
+        return 0;
+    }
+
+    /** @param sent the length of the body, or -1 if the answer broke off */
+    private void observe(LoggedRequest.Host host, Visit visit, int status, long sent, long nanos) {
+        RequestError error = visit.error();
+        long bytes = Math.max(0, sent);
+        parts.observer()
+                .answered(new RequestObserver.Answered(
+                        visit.id(),
+                        host == LoggedRequest.Host.DELIVERY ? "Delivery" : "Website",
+                        visit.head().method(),
+                        "/",
+                        Identity.ANONYMOUS,
+                        visit.peer().address(),
+                        status,
+                        error,
+                        0,
+                        bytes,
+                        nanos,
+                        sent >= 0));
+        RequestException refusal = visit.refusal();
+        if (refusal != null && !AuditEvent.isEveryday(refusal.error().status())) {
+            parts.audit().record(audited(host, visit).refused(refusal));
+        }
+        Bucket bucket = visit.bucket();
+        if (bucket != null) {
+            parts.log()
+                    .record(
+                            bucket,
+                            () -> logged(
+                                    host,
+                                    visit,
+                                    new LoggedRequest.Answer(
+                                            status,
+                                            error == null ? null : error.code(),
+                                            bytes,
+                                            visit.objectSize(),
+                                            nanos)));
+        }
+    }
+
+    private static AuditEvent.Builder audited(LoggedRequest.Host host, Visit visit) {
+        AuditEvent.Api api = host == LoggedRequest.Host.DELIVERY ? AuditEvent.Api.DELIVERY : AuditEvent.Api.WEBSITE;
+        Bucket bucket = visit.bucket();
+        String key = visit.key();
+        return AuditEvent.begin(api, visit.id(), visit.nowMillis(), visit.peer().address())
+                .operation(visit.head().method())
+                .target(bucket == null ? "" : '/' + bucket.qualifiedName() + (key == null ? "" : '/' + key));
+    }
+
+    private static LoggedRequest logged(LoggedRequest.Host host, Visit visit, LoggedRequest.Answer answer) {
+        RequestHead head = visit.head();
+        return new LoggedRequest(
+                new LoggedRequest.Origin(head, visit.peer(), visit.nowMillis(), visit.id(), ""),
+                LoggedRequest.Sender.VISITOR,
+                host + "." + head.method() + ".OBJECT",
+                visit.key(),
+                answer);
+    }
+}

@@ -1,9 +1,0 @@
-/**
- * Calls to metaservers and dataservers: conversion, retry, hedging.
- *
- * <p>May use: gRPC, protobuf.
- */
-@NullMarked
-package io.coffer.gateway.client;
-
-import org.jspecify.annotations.NullMarked;

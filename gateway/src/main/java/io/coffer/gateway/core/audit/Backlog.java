@@ -1,0 +1,114 @@
+package io.coffer.gateway.core.audit;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The records of one series that wait for one destination, and the number of those that it will never get. Not thread-safe. */
+final class Backlog {
+    /** The most bytes in one call to a destination. Web servers commonly accept 1 MiB. */
+    private static final int MAX_BATCH_BYTES = 256 << 10;
+
+    /** While records are being dropped, a notice of that is written at most this often. */
+    private static final long NOTICE_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private final Series series;
+    private final long maxBytes;
+    private final Deque<byte[]> lines = new ArrayDeque<>();
+
+    /** The owner of each line, in the same order. */
+    private final Deque<String> owners = new ArrayDeque<>();
+
+    private final Map<String, Long> bytesByOwner = new HashMap<>();
+    private final Map<DropReason, Long> dropped = new EnumMap<>(DropReason.class);
+    private final Map<DropReason, Long> untold = new EnumMap<>(DropReason.class);
+    private long bytes;
+    private long nextNoticeNanos;
+
+    Backlog(Series series, long maxBytes, long nowNanos) {
+        this.series = series;
+        this.maxBytes = maxBytes;
+        this.nextNoticeNanos = nowNanos;
+    }
+
+    /** The oldest records, which stay in the backlog until they are settled, and the drops that are to be told with them. */
+    record Batch(Series series, List<byte[]> lines, Map<DropReason, Long> drops) {}
+
+    /** An owner may take half of the room that the others leave, so that none can fill the backlog. */
+    boolean hasRoom(String owner, List<byte[]> texts) {
+        long own = bytesByOwner.getOrDefault(owner, 0L);
+        long more = texts.stream().mapToLong(text -> text.length).sum();
+        return own + more <= (maxBytes - (bytes - own)) / 2;
+    }
+
+    /** Adds the records of one request, or drops all of them and returns false. */
+    boolean add(String owner, List<byte[]> texts) {
+        if (!hasRoom(owner, texts)) {
+            drop(DropReason.QUEUE, texts.size());
+            return false;
+        }
+        for (byte[] text : texts) {
+            lines.add(text);
+            owners.add(owner);
+            count(owner, text.length);
+        }
+        return true;
+    }
+
+    private void count(String owner, long change) {
+        bytes += change;
+        bytesByOwner.merge(owner, change, Long::sum);
+        bytesByOwner.remove(owner, 0L);
+    }
+
+    void drop(DropReason reason, long count) {
+        dropped.merge(reason, count, Long::sum);
+        untold.merge(reason, count, Long::sum);
+    }
+
+    /** What is to be delivered now; empty if there is nothing. With {@code last}, drops are told without waiting for their time. */
+    Optional<Batch> next(long nowNanos, boolean last, int maxLines) {
+        List<byte[]> first = new ArrayList<>();
+        int size = 0;
+        for (byte[] line : lines) {
+            size += line.length;
+            if (size > MAX_BATCH_BYTES || first.size() == maxLines) {
+                break;
+            }
+            first.add(line);
+        }
+        Map<DropReason, Long> drops = last || nowNanos - nextNoticeNanos >= 0 ? Map.copyOf(untold) : Map.of();
+        return first.isEmpty() && drops.isEmpty() ? Optional.empty() : Optional.of(new Batch(series, first, drops));
+    }
+
+    /** Removes a batch that the destination has accepted or rejected. A notice that it rejected is not repeated. */
+    void settle(Batch batch, boolean accepted, long nowNanos) {
+        batch.lines().forEach(_ -> count(owners.remove(), -lines.remove().length));
+        if (!batch.drops().isEmpty()) {
+            nextNoticeNanos = nowNanos + NOTICE_NANOS;
+            batch.drops().forEach((reason, told) -> untold.merge(reason, -told, Long::sum));
+            untold.values().removeIf(count -> count == 0);
+        }
+        if (!accepted && !batch.lines().isEmpty()) {
+            drop(DropReason.REJECTED, batch.lines().size());
+        }
+    }
+
+    List<byte[]> waiting() {
+        return List.copyOf(lines);
+    }
+
+    int size() {
+        return lines.size();
+    }
+
+    long dropped(DropReason reason) {
+        return dropped.getOrDefault(reason, 0L);
+    }
+}

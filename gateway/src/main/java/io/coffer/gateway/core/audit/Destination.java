@@ -1,0 +1,282 @@
+package io.coffer.gateway.core.audit;
+
+import io.coffer.common.time.Ticker;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings records to one sink, on a thread of its own. Requests only add to a bounded queue, so a slow sink does not hold up the
+ * other sinks. A batch that fails is offered again until it is taken. The series take turns, but changes go first after a failure and at the stop. Thread-safe; the backlogs are guarded by this.
+ */
+public final class Destination {
+    private static final Logger LOG = LoggerFactory.getLogger(Destination.class);
+
+    /** The message under which a record appears in the process's log. */
+    public static final String UNDELIVERED = "undelivered audit record: {}";
+
+    /** One tenant has room for about 20,000 changes and 5,000 records of each other series. They take memory only while the sink is behind. */
+    private static final long CHANGES_BYTES = 16 << 20;
+
+    private static final long OTHER_BYTES = 4 << 20;
+
+    /** How long records are gathered before they are written, which bounds the number of syncs and calls. */
+    private static final Duration GATHER = Duration.ofMillis(100);
+
+    /** How often an idle thread looks whether a notice of dropped records is due. */
+    private static final Duration IDLE = Duration.ofSeconds(1);
+
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
+
+    /** A sink that fails this often in a row while the process stops is given up. */
+    private static final int LAST_ATTEMPTS = 3;
+
+    /** More than fit into a batch. */
+    private static final int MAX_BATCH_LINES = 4096;
+
+    private final AuditSink sink;
+    private final AuditLines format;
+    private final InstantSource clock;
+    private final Ticker ticker;
+    private final Map<Series, Backlog> backlogs = new EnumMap<>(Series.class);
+    private final Thread writer;
+    private final CountDownLatch stopping = new CountDownLatch(1);
+    private long written;
+    private long failures;
+    private boolean failing;
+
+    /** The series that was served longest ago comes first. */
+    private final List<Series> inTurn = new ArrayList<>(List.of(Series.values()));
+
+    /** Halved when the sink rejects a batch, which may be too large or hold one record that it objects to. */
+    private int batchLines = MAX_BATCH_LINES;
+
+    /** Used by the writer alone. */
+    private long nextWarningNanos;
+
+    Destination(AuditSink sink, AuditLines format, InstantSource clock, Ticker ticker) {
+        this.sink = sink;
+        this.format = format;
+        this.clock = clock;
+        this.ticker = ticker;
+        this.nextWarningNanos = ticker.nanos();
+        for (Series series : Series.values()) {
+            long maxBytes = series == Series.CHANGES ? CHANGES_BYTES : OTHER_BYTES;
+            backlogs.put(series, new Backlog(series, maxBytes, ticker.nanos()));
+        }
+        this.writer = Thread.ofPlatform().name("audit-" + sink.name()).daemon().unstarted(this::run);
+    }
+
+    void start() {
+        writer.start();
+    }
+
+    /** Returns false if the owner's share of the queue is full, so that the lines are dropped. */
+    synchronized boolean add(Series series, String owner, List<byte[]> lines) {
+        notifyAll();
+        return backlog(series).add(owner, lines);
+    }
+
+    /** The same for a change, whose sender waits for room as long as the sink works. */
+    synchronized boolean addChange(String owner, List<byte[]> lines, Duration patience) {
+        long end = System.nanoTime() + patience.toNanos();
+        try {
+            while (!backlog(Series.CHANGES).hasRoom(owner, lines) && !failing && end - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return add(Series.CHANGES, owner, lines);
+    }
+
+    /** The last resort for records of changes is the process's log. */
+    static void logUndelivered(List<byte[]> lines) {
+        lines.forEach(line -> LOG.warn(UNDELIVERED, new String(line, StandardCharsets.UTF_8).strip()));
+    }
+
+    synchronized void leaveOut(Series series) {
+        backlog(series).drop(DropReason.LIMIT, 1);
+    }
+
+    /** Lets the writer end as soon as it has delivered everything. */
+    synchronized void beginStop() {
+        stopping.countDown();
+        notifyAll();
+    }
+
+    /** Waits for the writer. Changes that the sink has not taken by then are written to the process's log, so that they are not lost. */
+    void awaitStop(Duration patience) {
+        try {
+            if (!writer.join(patience)) {
+                writer.interrupt();
+            }
+        } catch (InterruptedException e) {
+            writer.interrupt();
+            Thread.currentThread().interrupt();
+        }
+        if (waiting() > 0) {
+            LOG.error("the audit log's {} has not taken {} records before the stop", name(), waiting());
+            logUndelivered(waitingChanges());
+        }
+    }
+
+    private void run() {
+        try (sink) {
+            Duration pause = GATHER;
+            int attemptsLeft = LAST_ATTEMPTS;
+            while (awaitWork() && attemptsLeft > 0) {
+                stopping.await(pause.toNanos(), TimeUnit.NANOSECONDS);
+                boolean last = isStopping();
+                if (deliverAll()) {
+                    pause = GATHER;
+                } else {
+                    pause = Collections.min(List.of(pause.multipliedBy(2), MAX_PAUSE));
+                    attemptsLeft -= last ? 1 : 0;
+                }
+            }
+        } catch (InterruptedException | IOException e) {
+            LOG.debug("the audit log's {} did not end in order", name(), e);
+        }
+    }
+
+    /** Returns false when the process stops and nothing is left. */
+    private synchronized boolean awaitWork() throws InterruptedException {
+        while (next().isEmpty()) {
+            if (isStopping()) {
+                return false;
+            }
+            wait(IDLE.toMillis());
+        }
+        return true;
+    }
+
+    /** Delivers what waits now, and returns whether that worked. What arrives meanwhile is mostly left for the next round. */
+    private boolean deliverAll() {
+        long left = waiting();
+        do {
+            Optional<Backlog.Batch> batch = next();
+            if (batch.isEmpty()) {
+                return true;
+            }
+            if (!deliver(batch.get())) {
+                return false;
+            }
+            left -= batch.get().lines().size();
+        } while (left > 0);
+        return true;
+    }
+
+    private boolean deliver(Backlog.Batch batch) {
+        List<byte[]> lines = new ArrayList<>(batch.lines());
+        batch.drops()
+                .forEach((reason, count) -> lines.add(format.ofDropped(clock.millis(), batch.series(), reason, count)));
+        try {
+            boolean accepted = sink.write(batch.series(), lines);
+            if (!accepted && batch.lines().size() > 1) {
+                halve(batch);
+                return true;
+            }
+            settle(batch, accepted);
+            if (!accepted) {
+                warn("rejects records, which are dropped");
+                if (batch.series() == Series.CHANGES) {
+                    logUndelivered(batch.lines());
+                }
+            }
+            return true;
+        } catch (IOException | RuntimeException e) {
+            countFailure();
+            warn("does not take records; they wait as long as there is room: " + e);
+            return false;
+        }
+    }
+
+    private void warn(String problem) {
+        if (ticker.nanos() - nextWarningNanos >= 0) {
+            nextWarningNanos = ticker.nanos() + WARNING_INTERVAL.toNanos();
+            LOG.warn("the audit log's {} {}", name(), problem);
+        }
+    }
+
+    private boolean isStopping() {
+        return stopping.getCount() == 0;
+    }
+
+    private synchronized Optional<Backlog.Batch> next() {
+        for (Series series : failing || isStopping() ? backlogs.keySet() : inTurn) {
+            Backlog backlog = backlog(series);
+            Optional<Backlog.Batch> batch = backlog.next(ticker.nanos(), isStopping(), batchLines);
+            if (batch.isPresent()) {
+                return batch;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private synchronized void settle(Backlog.Batch batch, boolean accepted) {
+        backlog(batch.series()).settle(batch, accepted, ticker.nanos());
+        written += accepted ? batch.lines().size() : 0;
+        if (accepted) {
+            batchLines = Math.min(MAX_BATCH_LINES, batchLines + batchLines / 8 + 1);
+        }
+        inTurn.remove(batch.series());
+        inTurn.add(batch.series());
+        failing = false;
+        notifyAll();
+    }
+
+    private synchronized void halve(Backlog.Batch rejected) {
+        batchLines = rejected.lines().size() / 2;
+    }
+
+    private synchronized void countFailure() {
+        failures++;
+        failing = true;
+        notifyAll();
+    }
+
+    private synchronized List<byte[]> waitingChanges() {
+        return backlog(Series.CHANGES).waiting();
+    }
+
+    private Backlog backlog(Series series) {
+        return Objects.requireNonNull(backlogs.get(series));
+    }
+
+    public String name() {
+        return sink.name();
+    }
+
+    /** The records that the sink has taken. */
+    public synchronized long written() {
+        return written;
+    }
+
+    /** The records that wait for the sink. */
+    public synchronized long waiting() {
+        return backlogs.values().stream().mapToLong(Backlog::size).sum();
+    }
+
+    /** The calls to the sink that failed. */
+    public synchronized long failures() {
+        return failures;
+    }
+
+    public synchronized long dropped(Series series, DropReason reason) {
+        return backlog(series).dropped(reason);
+    }
+}

@@ -1,0 +1,78 @@
+package io.coffer.gateway.core.http;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The proxies that say in headers whose requests they pass on. A request from one of them gets the visitor as its {@link Peer}; the same
+ * headers from anybody else are ignored.
+ *
+ * @param header the one that the proxies write; the other one they would pass on as the visitor has made it up
+ */
+public record ForwardingProxies(Predicate<InetAddress> addresses, ForwardedHeader header) {
+    /** Has the handler see visitors in place of the proxies. */
+    public ExchangeHandler before(ExchangeHandler next) {
+        return exchange -> next.handle(
+                addresses.test(exchange.peer().address().getAddress())
+                        ? new Forwarded(
+                                exchange,
+                                visitor(exchange.peer(), exchange.head().headers()))
+                        : exchange);
+    }
+
+    /** Each proxy appends whom it has heard from, so the last hop that is no named proxy is the visitor, and all before it is hearsay. */
+    Peer visitor(Peer proxy, Headers headers) {
+        InetSocketAddress address = proxy.address();
+        String tls = proxy.tls();
+        List<ForwardedHeader.Hop> hops = header.hops(headers);
+        for (ForwardedHeader.Hop hop : hops.reversed()) {
+            if (hop.address() != null) {
+                address = new InetSocketAddress(hop.address(), 0);
+            }
+            if (hop.scheme() != null) {
+                tls = hop.scheme().equalsIgnoreCase("https") ? Peer.UNKNOWN_TLS : null;
+            }
+            if (hop.address() == null || !addresses.test(hop.address())) {
+                break;
+            }
+        }
+        // A certificate on this connection is the proxy's own.
+        return hops.isEmpty() ? proxy : new Peer(address, tls);
+    }
+
+    private record Forwarded(Exchange exchange, Peer peer) implements Exchange {
+        @Override
+        public RequestHead head() {
+            return exchange.head();
+        }
+
+        @Override
+        public RequestBody body() {
+            return exchange.body();
+        }
+
+        @Override
+        public BodyTransfer transfer() {
+            return exchange.transfer();
+        }
+
+        @Override
+        public void respond(ResponseHead head, ByteBuffer body) throws IOException {
+            exchange.respond(head, body);
+        }
+
+        @Override
+        public void respondHead(ResponseHead head, long length) throws IOException {
+            exchange.respondHead(head, length);
+        }
+
+        @Override
+        public ResponseSink begin(ResponseHead head, long length) throws IOException {
+            return exchange.begin(head, length);
+        }
+    }
+}

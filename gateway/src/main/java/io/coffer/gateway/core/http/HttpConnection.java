@@ -1,0 +1,599 @@
+package io.coffer.gateway.core.http;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.DecoderException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One client's connection: requests and their answers strictly one after the other. Everything runs on the connection's event
+ * loop, except {@link #execute}, {@link #context}, {@link #direct}, {@link #evict} and what {@link InboundBody.Source} asks for.
+ *
+ * <p>Invariants: at most one exchange at a time; the next head is parsed only when the exchange is over, its body off the wire,
+ * and the client has taken enough of the answers; nothing is received that there is no allowance for.
+ */
+final class HttpConnection extends ChannelInboundHandlerAdapter implements InboundBody.Source {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
+
+    /** Buffers that were filled less than a quarter are replaced by smaller ones while they wait. */
+    private static final int MIN_SPARSE_BYTES = 4096;
+
+    /**
+     * The most that is kept of what comes behind the current request: two reads. Netty reads on by itself once the client has
+     * closed its side.
+     */
+    private static final int MAX_PENDING_BYTES = 256 * 1024;
+
+    /** While the server goes down, how long a client gets to take the last answer and close. */
+    private static final Duration MAX_LINGER_AT_SHUTDOWN = Duration.ofSeconds(1);
+
+    /** The value of {@link #idleSinceNanos} during a request. */
+    static final long BUSY = Long.MAX_VALUE;
+
+    private enum Phase {
+        /** Between requests, or within a head. */
+        HEAD,
+        EXCHANGE,
+        /** The exchange is over, its body not yet off the wire. */
+        DRAIN,
+        /** The last answer is out; what still comes is thrown away until the client closes. */
+        LINGER,
+        CLOSED
+    }
+
+    private final ServerContext context;
+    private final ConnectionSet connections;
+    private final HeadParser parser;
+
+    private @Nullable ChannelHandlerContext channelContext;
+    private @Nullable ConnectionOutput channelOutput;
+    /** Known with the first request. */
+    private @Nullable Peer peer;
+
+    private Phase phase = Phase.HEAD;
+    private long deadlineNanos;
+    private boolean inputClosed;
+
+    /** Received behind the current request. */
+    private @Nullable ByteBuf pending;
+
+    /** Null while there is none. */
+    private @Nullable CurrentExchange current;
+
+    /** The rest of the last request's body, which is thrown away. */
+    private BodyFraming leftover = new FixedLengthFraming(0);
+
+    private long drained;
+
+    /** The server goes down, or needs the place of this connection. */
+    private boolean draining;
+
+    private volatile long idleSinceNanos = System.nanoTime();
+
+    HttpConnection(ServerContext context, ConnectionSet connections) {
+        this.context = context;
+        this.connections = connections;
+        this.parser = new HeadParser(context.limits().head());
+    }
+
+    ServerContext context() {
+        return context;
+    }
+
+    @Nullable
+    DirectWrites direct() {
+        return output().direct();
+    }
+
+    /** Runs a task on the event loop; false if that has ended. */
+    boolean execute(Runnable task) {
+        try {
+            netty().channel().eventLoop().execute(task);
+            return true;
+        } catch (RejectedExecutionException e) {
+            return false;
+        }
+    }
+
+    private ChannelHandlerContext netty() {
+        ChannelHandlerContext here = channelContext;
+        if (here == null) {
+            throw new IllegalStateException("not in a pipeline");
+        }
+        return here;
+    }
+
+    private ConnectionOutput output() {
+        ConnectionOutput here = channelOutput;
+        if (here == null) {
+            throw new IllegalStateException("not in a pipeline");
+        }
+        return here;
+    }
+
+    // Life
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        channelContext = ctx;
+        channelOutput = new ConnectionOutput(ctx, context);
+        setDeadline(context.limits().head().timeout());
+        if (connections.add(this)) {
+            drain();
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        closed();
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext ctx) {
+        closed();
+    }
+
+    private void closed() {
+        if (phase == Phase.CLOSED) {
+            return;
+        }
+        phase = Phase.CLOSED;
+        CurrentExchange open = current;
+        if (open == null) {
+            connections.remove(this);
+        } else {
+            open.body().fail(RequestBodyException.Reason.INCOMPLETE);
+            if (open.exchange().wireDone()) {
+                exchangeOver(open.exchange());
+            }
+        }
+        ByteBuf left = pending;
+        if (left != null) {
+            pending = null;
+            left.release();
+        }
+    }
+
+    /** Ends the connection without an end the client could take for one. */
+    void abort() {
+        output().abort();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        if (cause instanceof IOException || cause instanceof DecoderException) {
+            LOG.debug("connection of {} failed", ctx.channel().remoteAddress(), cause);
+        } else {
+            LOG.warn("connection of {} failed", ctx.channel().remoteAddress(), cause);
+        }
+        ctx.close();
+    }
+
+    /** The server goes down: idle connections end now, the others behind their current answer. */
+    void drain() {
+        draining = true;
+        if (phase == Phase.HEAD && !parser.started() && pending == null) {
+            phase = Phase.LINGER; // no request is taken any more whose answer could not be sent
+            output().closeWhenSent();
+        } else if (phase == Phase.LINGER) {
+            setDeadline(linger());
+        }
+    }
+
+    /** When the last answer left, or the start of the connection. */
+    long idleSinceNanos() {
+        return idleSinceNanos;
+    }
+
+    /** Gives up the place of an idle connection. A request that has just begun is answered first. Returns false if the server has ended. */
+    boolean evict() {
+        idleSinceNanos = BUSY;
+        return execute(() -> {
+            draining = true;
+            if (current == null) {
+                netty().close();
+            }
+        });
+    }
+
+    // Receiving
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        ByteBuf in = (ByteBuf) message;
+        context.counters().received.add(in.readableBytes());
+        ByteBuf before = pending;
+        if (before != null) {
+            pending = null;
+            in = Unpooled.wrappedBuffer(before, in);
+        }
+        process(in);
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        steerReading();
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof ChannelInputShutdownEvent && !inputClosed) {
+            inputClosed = true;
+            endOfInput();
+        }
+        ctx.fireUserEventTriggered(event);
+    }
+
+    private void endOfInput() {
+        CurrentExchange open = current;
+        if (phase == Phase.EXCHANGE && open != null) {
+            if (!open.framing().ended()) {
+                open.body().fail(RequestBodyException.Reason.INCOMPLETE);
+            }
+            if (isLastRequest()) {
+                open.endConnection();
+            }
+        } else if (phase != Phase.CLOSED && pending == null) {
+            output().closeWhenSent();
+        }
+    }
+
+    /** Takes the buffer. */
+    private void process(ByteBuf in) {
+        boolean kept = false;
+        try {
+            while (in.isReadable() && !kept) {
+                switch (phase) {
+                    case HEAD -> {
+                        if (!parser.started()) {
+                            setDeadline(context.limits().head().timeout());
+                        }
+                        RequestHead head = parser.parse(in);
+                        if (head != null) {
+                            beginExchange(head);
+                        }
+                    }
+                    case EXCHANGE -> {
+                        CurrentExchange open = requireCurrent();
+                        if (!open.framing().ended()) {
+                            receiveBody(open, in);
+                        } else if (in.readableBytes() > MAX_PENDING_BYTES) {
+                            LOG.debug(
+                                    "{} sends too many requests ahead",
+                                    netty().channel().remoteAddress());
+                            abort();
+                            in.skipBytes(in.readableBytes());
+                        } else {
+                            pending = in;
+                            kept = true;
+                        }
+                    }
+                    case DRAIN -> drainBody(in);
+                    case LINGER, CLOSED -> in.skipBytes(in.readableBytes());
+                }
+            }
+        } catch (HttpFaultException e) {
+            fault(e.fault());
+        } finally {
+            if (!kept) {
+                in.release();
+            }
+        }
+        dispatch();
+        if (inputClosed && phase == Phase.HEAD) {
+            output().closeWhenSent(); // no more requests, but the start of one perhaps
+        }
+        steerReading();
+    }
+
+    /** Receives exactly when there is room for what comes. */
+    private void steerReading() {
+        if (inputClosed) {
+            return;
+        }
+        boolean read = switch (phase) {
+            case HEAD -> netty().channel().isWritable();
+            case EXCHANGE -> {
+                CurrentExchange open = requireCurrent();
+                yield open.framing().ended() ? pending == null : open.body().mayReceive();
+            }
+            case DRAIN, LINGER -> true;
+            case CLOSED -> false;
+        };
+        var config = netty().channel().config();
+        if (config.isAutoRead() != read) {
+            config.setAutoRead(read);
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        if (phase == Phase.HEAD && ctx.channel().isWritable()) {
+            nextRequest();
+        }
+    }
+
+    // A request
+
+    private void beginExchange(RequestHead head) {
+        Peer client = peer == null ? Peer.of(netty().channel()) : peer;
+        peer = client;
+        InboundBody body = new InboundBody(
+                this, head.length(), head.expectContinue(), context.limits().body(), context.budget());
+        CurrentExchange next = new CurrentExchange(
+                new HttpExchange(this, head, client, body),
+                head,
+                !head.keepAlive() || draining || connections.retiring());
+        current = next;
+        phase = Phase.EXCHANGE;
+        idleSinceNanos = BUSY;
+        context.counters().requests.incrementAndGet();
+        context.counters().started.increment();
+        if (next.framing().ended()) {
+            body.end(Headers.EMPTY);
+        } else {
+            context.budget().bodyBegins();
+        }
+    }
+
+    /** Starts the handler, once what came with the head has been put where it belongs. */
+    private void dispatch() {
+        CurrentExchange next = current;
+        if (next != null && next.takeDispatch()) {
+            context.requests().start(netty().channel().eventLoop(), next.exchange());
+        }
+    }
+
+    private CurrentExchange requireCurrent() {
+        CurrentExchange open = current;
+        if (open == null) {
+            throw new IllegalStateException("no exchange is under way");
+        }
+        return open;
+    }
+
+    private void receiveBody(CurrentExchange open, ByteBuf in) {
+        try {
+            ByteBuf bytes = open.framing().next(in);
+            if (bytes != null) {
+                open.bodyArrives();
+                if (context.budget().exhausted() && !open.body().mayReceive()) {
+                    bytes.release();
+                    LOG.warn("no memory for what {} sends", netty().channel().remoteAddress());
+                    abort();
+                    return;
+                }
+                open.body().offer(compact(bytes));
+            }
+            if (open.framing().ended()) {
+                context.budget().bodyEnds();
+                open.body().end(open.framing().trailers());
+            }
+        } catch (HttpFaultException e) {
+            // The handler is told and answers; nothing behind this can be trusted. What the framing makes of it, the
+            // body drops.
+            in.skipBytes(in.readableBytes());
+            open.endConnection();
+            open.body().fail(RequestBodyException.Reason.MALFORMED);
+        }
+    }
+
+    private ByteBuf compact(ByteBuf bytes) {
+        int capacity =
+                bytes.unwrap() == null ? bytes.capacity() : bytes.unwrap().capacity();
+        if (capacity <= MIN_SPARSE_BYTES || bytes.readableBytes() >= capacity / 4) {
+            return bytes;
+        }
+        try {
+            return netty().alloc().directBuffer(bytes.readableBytes()).writeBytes(bytes);
+        } finally {
+            bytes.release();
+        }
+    }
+
+    @Override
+    public void firstRead() {
+        execute(() -> {
+            CurrentExchange open = current;
+            if (open != null && phase == Phase.EXCHANGE && open.isUntouched() && open.takeContinue()) {
+                output().sendContinue();
+            }
+        });
+    }
+
+    @Override
+    public void resume() {
+        execute(this::steerReading);
+    }
+
+    // A response
+
+    /**
+     * Sends a part of the response.
+     *
+     * @param head null when it was sent before
+     * @param last whether the response ends here
+     * @param untold whether only the connection's end tells the body's
+     */
+    void send(
+            HttpExchange sender, @Nullable EncodedHead head, List<OutboundPiece> pieces, boolean last, boolean untold) {
+        CurrentExchange open = current;
+        if (open == null || sender != open.exchange() || phase != Phase.EXCHANGE) {
+            pieces.forEach(OutboundPiece::drop);
+            return;
+        }
+        if (head != null) {
+            open.answerBegins();
+            if (head.isSuccess() && open.hasEmptyBody() && open.takeContinue()) {
+                output().sendContinue(); // also when the handler had no use for a body that is empty
+            }
+            if (draining
+                    || connections.retiring()
+                    || head.wantsClose()
+                    || untold
+                    || !open.leavesRoomForNext(
+                            context.limits().body().leftover().drainBytes())
+                    || isLastRequest()) {
+                open.endConnection();
+            }
+        }
+        output().send(head, open.isLast(), sender.head().minorVersion(), pieces);
+        if (last && sender.wireDone()) {
+            exchangeOver(sender);
+        }
+    }
+
+    private boolean isLastRequest() {
+        return inputClosed && pending == null;
+    }
+
+    /** Handler and response are done. */
+    void exchangeOver(HttpExchange over) {
+        CurrentExchange ended = current;
+        if (ended == null || over != ended.exchange()) {
+            return;
+        }
+        current = null;
+        idleSinceNanos = System.nanoTime();
+        context.counters().requests.decrementAndGet();
+        if (!ended.framing().ended()) {
+            context.budget().bodyEnds();
+        }
+        if (phase == Phase.CLOSED) {
+            connections.remove(this); // not before its handler is done, so that a shutdown waits for both
+            return;
+        }
+        if (ended.isLast() || draining) {
+            closeBehindAnswer();
+        } else if (!ended.framing().ended()) {
+            phase = Phase.DRAIN;
+            leftover = ended.framing();
+            drained = 0;
+            setDeadline(context.limits().body().leftover().drainTimeout());
+            steerReading();
+        } else {
+            nextRequest();
+        }
+    }
+
+    private void drainBody(ByteBuf in) throws HttpFaultException {
+        ByteBuf bytes = leftover.next(in);
+        if (bytes != null) {
+            drained += bytes.readableBytes();
+            bytes.release();
+        }
+        if (leftover.ended()) {
+            phase = Phase.HEAD;
+            setDeadline(context.limits().idle());
+        } else if (drained > context.limits().body().leftover().drainBytes()) {
+            closeBehindAnswer();
+        }
+    }
+
+    private void nextRequest() {
+        phase = Phase.HEAD;
+        if (isLastRequest()) {
+            output().closeWhenSent();
+            return;
+        }
+        setDeadline(
+                parser.started()
+                        ? context.limits().head().timeout()
+                        : context.limits().idle());
+        ByteBuf next = pending;
+        if (next != null && netty().channel().isWritable()) {
+            pending = null;
+            process(next);
+        } else {
+            steerReading();
+        }
+    }
+
+    // Ends
+
+    /** Answers for the handler: there is no request, or none that can be served. */
+    private void fault(HttpFault fault) {
+        context.counters().faults.increment();
+        if (phase == Phase.HEAD) {
+            parser.explain(netty().channel().remoteAddress());
+            HttpErrorRenderer.Answer answer = context.errors().render(fault);
+            output().sendLast(answer.head(), answer.body());
+        }
+        closeBehindAnswer(); // which was given before in the middle of a body that nobody reads
+    }
+
+    /**
+     * Closes once all is sent: ends the sending side first and reads on for a while, until the client has closed too. A socket
+     * that is closed with unread bytes, or that gets some later, resets the connection, and the reset can overtake the answer.
+     */
+    private void closeBehindAnswer() {
+        phase = Phase.LINGER;
+        ByteBuf left = pending;
+        if (left != null) {
+            pending = null;
+            left.release();
+        }
+        if (inputClosed) {
+            output().closeWhenSent();
+        } else {
+            output().shutdownWhenSent(() -> setDeadline(linger()));
+            steerReading();
+        }
+    }
+
+    private Duration linger() {
+        Duration full = context.limits().body().leftover().lingerTimeout();
+        return draining && full.compareTo(MAX_LINGER_AT_SHUTDOWN) > 0 ? MAX_LINGER_AT_SHUTDOWN : full;
+    }
+
+    private void setDeadline(Duration fromNow) {
+        deadlineNanos = System.nanoTime() + fromNow.toNanos();
+    }
+
+    /**
+     * Called a few times per shortest limit.
+     *
+     * @param mayCut whether one more client may be cut because it is slow; asked about those that are
+     */
+    void checkTime(long nowNanos, BooleanSupplier mayCut) {
+        CurrentExchange open = current;
+        if (open != null) {
+            open.body().checkTime(nowNanos, mayCut);
+        } else if (output().isSending()) {
+            idleSinceNanos = nowNanos;
+        }
+        if (output().tooSlow(nowNanos) && output().hasStalled() && mayCut.getAsBoolean()) {
+            context.counters().timeouts.increment();
+            LOG.debug(
+                    "{} takes its answer too slowly, and memory is short",
+                    netty().channel().remoteAddress());
+            abort();
+            return;
+        }
+        boolean untimed = phase == Phase.EXCHANGE || phase == Phase.CLOSED || output().isSending();
+        if (!untimed && nowNanos - deadlineNanos >= 0) {
+            deadlineMissed();
+        }
+    }
+
+    private void deadlineMissed() {
+        if (phase == Phase.HEAD && parser.started()) {
+            context.counters().timeouts.increment();
+            fault(HttpFault.TIMEOUT);
+        } else if (phase == Phase.DRAIN) {
+            closeBehindAnswer();
+        } else {
+            netty().close();
+        }
+    }
+}

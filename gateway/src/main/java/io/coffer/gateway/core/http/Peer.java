@@ -1,0 +1,82 @@
+package io.coffer.gateway.core.http;
+
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The client of a connection, behind whatever load balancer has told of it.
+ *
+ * @param address the socket's peer, or the client that a configured load balancer or proxy has named
+ * @param tls the version of TLS that it uses, as policies write it ({@code 1.3}); null when it uses none, and empty when a proxy has ended it without
+ *     telling the version
+ * @param certificates what the client has shown if it was asked, its own first; it holds that one's key, but nobody has checked who issued it
+ * @param cipher the cipher suite; empty unless this server has ended the client's TLS
+ */
+public record Peer(InetSocketAddress address, @Nullable String tls, List<X509Certificate> certificates, String cipher) {
+    /** The version of TLS of a client of which only the scheme is known. */
+    static final String UNKNOWN_TLS = "";
+
+    private static final String PROTOCOL = "TLSv";
+
+    public Peer(InetSocketAddress address, @Nullable String tls, List<X509Certificate> certificates) {
+        this(address, tls, certificates, "");
+    }
+
+    public Peer(InetSocketAddress address, @Nullable String tls) {
+        this(address, tls, List.of());
+    }
+
+    /** Whether the client has used HTTPS, to this server or to a proxy that the configuration names. */
+    public boolean secure() {
+        return tls != null;
+    }
+
+    /** Of a connection that has sent its first request: nothing of this changes any more. */
+    static Peer of(Channel channel) {
+        ProxyHeader.Client client = ProxyHeader.client(channel);
+        if (client == null) {
+            return new Peer(
+                    (InetSocketAddress) channel.remoteAddress(), tls(channel), certificates(channel), cipher(channel));
+        }
+        // Where the load balancer has ended the client's TLS, a certificate on this connection would be the load
+        // balancer's own.
+        return client.tellsTls()
+                ? new Peer(client.address(), client.tls())
+                : new Peer(client.address(), tls(channel), certificates(channel), cipher(channel));
+    }
+
+    private static List<X509Certificate> certificates(Channel channel) {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        if (tls == null || !tls.engine().getWantClientAuth()) {
+            return List.of();
+        }
+        try {
+            return Stream.of(tls.engine().getSession().getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toList();
+        } catch (SSLPeerUnverifiedException e) {
+            return List.of();
+        }
+    }
+
+    private static String cipher(Channel channel) {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        return tls == null ? "" : tls.engine().getSession().getCipherSuite();
+    }
+
+    private static @Nullable String tls(Channel channel) {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        return tls == null ? null : version(tls.engine().getSession().getProtocol());
+    }
+
+    /** {@code 1.3} of {@code TLSv1.3}. */
+    static String version(String protocol) {
+        return protocol.startsWith(PROTOCOL) ? protocol.substring(PROTOCOL.length()) : protocol;
+    }
+}

@@ -1,0 +1,26 @@
+package io.coffer.gateway.core.http;
+
+/**
+ * A request's first line and headers, as they were on the wire. Header values have one character per byte (ISO 8859-1), so that
+ * nothing is lost of what isn't ASCII; the same holds for the values of a response.
+ *
+ * @param target origin form in visible ASCII, percent-encoding untouched ({@code /bucket/key?versionId=x})
+ * @param minorVersion of HTTP/1: 0 or 1
+ * @param length of the body; 0 for none, -1 for chunked transfer coding
+ * @param keepAlive whether the client would use the connection again
+ * @param expectContinue whether the client waits for 100 before it sends the body
+ */
+public record RequestHead(
+        String method,
+        String target,
+        int minorVersion,
+        Headers headers,
+        long length,
+        boolean keepAlive,
+        boolean expectContinue) {
+    /** The target as it was sent, without its query, which may hold a signature: for logs. */
+    public String path() {
+        int query = target.indexOf('?');
+        return query < 0 ? target : target.substring(0, query);
+    }
+}

@@ -1,0 +1,48 @@
+package io.coffer.gateway.core.http;
+
+import io.coffer.common.io.CountedBytes;
+import io.coffer.common.io.PooledBuffer;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.function.LongSupplier;
+
+/** A response's body while it is being sent. Used by the request's own thread; blocks while the client is slow. */
+public interface ResponseSink extends AutoCloseable {
+    /** Up to so many bytes are copied on their way to the network. */
+    int COPIED_BYTES = 32 * 1024;
+
+    /**
+     * Sends the buffer's remaining bytes. Takes the buffer: it is released once sent, or when sending fails; if it has at most
+     * {@link #COPIED_BYTES}, at once, however slow the client is.
+     */
+    void write(PooledBuffer buffer) throws IOException;
+
+    /** Sends bytes that don't change any more (not copied). */
+    void write(ByteBuffer bytes) throws IOException;
+
+    /** Sends a part of shared bytes. Takes over one hold on them, which is released once they are sent or sending has failed. */
+    default void write(CountedBytes shared, int offset, int length) throws IOException {
+        try {
+            write(ByteBuffer.allocate(length).put(shared.slice(offset, length)).flip());
+        } finally {
+            shared.release();
+        }
+    }
+
+    /**
+     * Waits until at most so many bytes are left that were written and that the network hasn't taken.
+     *
+     * @param most is asked again whenever it has taken some
+     */
+    default void awaitTaken(LongSupplier most) throws IOException {}
+
+    /** Pushes what was written to the client now, for answers that take long. */
+    void flush() throws IOException;
+
+    /** Ends the body; the whole declared length must have been written. */
+    void finish() throws IOException;
+
+    /** Without a {@link #finish}, closes the connection, so that the client can't take a part for the whole. */
+    @Override
+    void close();
+}

@@ -1,0 +1,201 @@
+package io.coffer.gateway.core.http;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.handler.ssl.SniHandler;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The certificates that a server shows to new connections. A renewed one takes its place without a restart; one that can't be used, such as a
+ * certificate whose key isn't there yet, is left aside until it can. Thread-safe.
+ */
+final class ServerTls implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
+
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** A client's first message has some two kilobytes. It is kept whole until the host name is found in it. */
+    private static final int MAX_HELLO_BYTES = 32 * 1024;
+
+    /** When nobody has renewed a certificate by then, somebody should know. */
+    private static final Duration WARNING = Duration.ofDays(14);
+
+    private final String server;
+    private final TlsSource source;
+    private final InstantSource clock;
+    private final AtomicLong lookedNanos = new AtomicLong(System.nanoTime());
+    private final AtomicBoolean looking = new AtomicBoolean();
+
+    private volatile ShownCertificates shown;
+    private volatile long revision;
+
+    // Guarded by this.
+
+    /** Those that the last look has replaced, which a connection may just be taking. */
+    private final List<SslContext> former = new ArrayList<>();
+
+    /** What was last said to be wrong, by what it is about. */
+    private final Map<String, String> complaints = new HashMap<>();
+
+    private final Set<String> failing = new HashSet<>();
+    private boolean closed;
+
+    /** @throws IOException if the first certificate can't be used */
+    ServerTls(String server, TlsSource source, InstantSource clock) throws IOException {
+        this.server = server;
+        this.source = source;
+        this.clock = clock;
+        this.revision = source.revision();
+        ShownCertificates.Loaded first = ShownCertificates.Loaded.of(source.identity(), null);
+        tellEnd(server, first);
+        this.shown = new ShownCertificates(first, others(Map.of()), clock.instant());
+    }
+
+    /** What speaks TLS on a new connection. */
+    ChannelHandler newHandler(Channel channel) {
+        ShownCertificates now = shown;
+        if (now.others().isEmpty()) {
+            SslHandler handler = now.first().context().newHandler(channel.alloc());
+            handler.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT.toMillis());
+            return handler;
+        }
+        return new SniHandler(
+                (@Nullable String host) -> shown.of(host).context(), MAX_HELLO_BYTES, HANDSHAKE_TIMEOUT.toMillis());
+    }
+
+    /** When the first certificate ends. */
+    Instant expires() {
+        return shown.first().expires();
+    }
+
+    /** When the others end, by their labels. */
+    Map<String, Instant> othersExpire() {
+        Map<String, Instant> ends = new HashMap<>();
+        shown.others().forEach((label, loaded) -> ends.put(label, loaded.expires()));
+        return ends;
+    }
+
+    /** Looks for renewed certificates if the last look is a while ago or the source has news, on a thread that may block. */
+    void lookNowAndThen(long nowNanos) {
+        boolean due = nowNanos - lookedNanos.get() >= INTERVAL.toNanos() || source.revision() != revision;
+        if (due && !looking.getAndSet(true)) {
+            lookedNanos.set(nowNanos);
+            Thread.startVirtualThread(() -> {
+                try {
+                    look();
+                } finally {
+                    looking.set(false);
+                }
+            });
+        }
+    }
+
+    synchronized void look() {
+        if (closed) {
+            return;
+        }
+        revision = source.revision();
+        releaseFormer();
+        failing.clear();
+        ShownCertificates before = shown;
+        ShownCertificates.Loaded first = renew(server, source, null, before.first());
+        shown = new ShownCertificates(first == null ? before.first() : first, others(before.others()), clock.instant());
+        complaints.keySet().retainAll(failing);
+        Set<SslContext> gone = before.contexts();
+        gone.removeAll(shown.contexts());
+        former.addAll(gone);
+    }
+
+    private synchronized Map<String, ShownCertificates.Loaded> others(Map<String, ShownCertificates.Loaded> before) {
+        List<HostCertificate> listed;
+        try {
+            listed = source.others();
+        } catch (IOException e) {
+            if (isNews("", e)) {
+                LOG.warn("{} keeps its certificates for host names: they can't be listed: {}", server, e.getMessage());
+            }
+            return before;
+        }
+        Map<String, ShownCertificates.Loaded> found = new HashMap<>();
+        for (HostCertificate other : listed) {
+            String label = other.label();
+            found.computeIfAbsent(
+                    label, _ -> renew(server + " (" + label + ")", other.source(), other.onlyFor(), before.get(label)));
+        }
+        return found;
+    }
+
+    /** The certificate that the source has now, or the known one if that can't be used. */
+    private ShownCertificates.@Nullable Loaded renew(
+            String owner, TlsSource from, @Nullable String onlyFor, ShownCertificates.@Nullable Loaded known) {
+        try {
+            TlsIdentity found = from.identity();
+            if (known != null && found.equals(known.identity())) {
+                return known;
+            }
+            found.requireWhole();
+            ShownCertificates.Loaded next = ShownCertificates.Loaded.of(found, onlyFor);
+            LOG.info("{} has a new certificate, which ends on {}", owner, next.expires());
+            tellEnd(owner, next);
+            return next;
+        } catch (IOException | IllegalArgumentException e) {
+            if (!isNews(owner, e)) {
+                return known;
+            }
+            if (known == null) {
+                LOG.warn("{} has no certificate that can be used: {}", owner, e.getMessage());
+            } else {
+                LOG.warn(
+                        "{} keeps its certificate, which ends on {}: the new one can't be used: {}",
+                        owner,
+                        known.expires(),
+                        e.getMessage());
+            }
+            return known;
+        }
+    }
+
+    private boolean isNews(String about, Exception failure) {
+        String problem = String.valueOf(failure.getMessage());
+        failing.add(about);
+        return !problem.equals(complaints.put(about, problem));
+    }
+
+    private void tellEnd(String owner, ShownCertificates.Loaded certificate) {
+        if (certificate.expires().isBefore(clock.instant().plus(WARNING))) {
+            LOG.warn("the certificate of {} ends on {}", owner, certificate.expires());
+        }
+    }
+
+    private void releaseFormer() {
+        former.forEach(ReferenceCountUtil::release);
+        former.clear();
+    }
+
+    @Override
+    public synchronized void close() {
+        if (!closed) {
+            closed = true;
+            former.addAll(shown.contexts());
+            releaseFormer();
+        }
+    }
+}

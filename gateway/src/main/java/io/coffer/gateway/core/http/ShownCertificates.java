@@ -1,0 +1,95 @@
+package io.coffer.gateway.core.http;
+
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses a certificate for the host name that a client asks for. One that is valid comes before one that isn't, one that has the very name
+ * before a wildcard, and then the one that ends last. Immutable.
+ */
+final class ShownCertificates {
+    private final Loaded first;
+    private final Map<String, Loaded> others;
+    private final Instant now;
+    private final Map<String, Loaded> byName = new HashMap<>();
+
+    /**
+     * A certificate that is ready for connections.
+     *
+     * @param names for which it is shown, in lower case, wildcards too
+     */
+    record Loaded(TlsIdentity identity, SslContext context, List<String> names, Instant begins, Instant expires) {
+        /** @param onlyFor null for all names in the certificate */
+        static Loaded of(TlsIdentity identity, @Nullable String onlyFor) throws IOException {
+            SslContext context = identity.serverContext();
+            X509Certificate certificate = identity.certificate();
+            return new Loaded(
+                    identity,
+                    context,
+                    onlyFor == null ? TlsIdentity.names(certificate) : List.of(onlyFor),
+                    certificate.getNotBefore().toInstant(),
+                    certificate.getNotAfter().toInstant());
+        }
+    }
+
+    /**
+     * @param first for clients that ask for no name, or for one that no certificate has
+     * @param others by their labels
+     */
+    ShownCertificates(Loaded first, Map<String, Loaded> others, Instant now) {
+        this.first = first;
+        this.others = new TreeMap<>(others);
+        this.now = now;
+        BinaryOperator<Loaded> better =
+                BinaryOperator.maxBy(Comparator.comparing(this::isValid).thenComparing(Loaded::expires));
+        first.names().forEach(name -> byName.put(name, first));
+        for (Loaded other : this.others.values()) {
+            other.names().forEach(name -> byName.merge(name, other, better));
+        }
+    }
+
+    private boolean isValid(Loaded certificate) {
+        return !now.isBefore(certificate.begins()) && !now.isAfter(certificate.expires());
+    }
+
+    Loaded of(@Nullable String host) {
+        if (host == null) {
+            return first;
+        }
+        String name =
+                host.substring(0, host.length() - (host.endsWith(".") ? 1 : 0)).toLowerCase(Locale.ROOT);
+        Loaded exact = byName.get(name);
+        Loaded wildcard = byName.get(TlsIdentity.wildcardFor(name));
+        if (exact == null) {
+            return wildcard == null ? first : wildcard;
+        }
+        return wildcard != null && !isValid(exact) && isValid(wildcard) ? wildcard : exact;
+    }
+
+    Loaded first() {
+        return first;
+    }
+
+    Map<String, Loaded> others() {
+        return others;
+    }
+
+    /** A new set of the contexts of all certificates. */
+    Set<SslContext> contexts() {
+        Set<SslContext> all = new HashSet<>(Set.of(first.context()));
+        others.values().forEach(other -> all.add(other.context()));
+        return all;
+    }
+}

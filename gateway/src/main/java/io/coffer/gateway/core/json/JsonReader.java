@@ -1,0 +1,106 @@
+package io.coffer.gateway.core.json;
+
+import io.coffer.common.text.LookAlikes;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+
+/**
+ * Reads JSON (RFC 8259) without any leniency: a name that comes twice would let two readers understand one document differently. The
+ * document's length is bounded by the caller, its depth here.
+ */
+public final class JsonReader {
+    /** Objects and lists within one another; documents of S3's are five deep. */
+    private static final int MAX_DEPTH = 10;
+
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(
+                    StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
+            .build();
+
+    private static final Pattern ESCAPED = Pattern.compile("\\\\(.)", Pattern.DOTALL);
+
+    private JsonReader() {}
+
+    public static Json read(String text) throws JsonException {
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
+            Json value = value(parser, parser.nextToken());
+            if (parser.nextToken() != null) {
+                throw malformed(text, parser.currentTokenLocation());
+            }
+            return value;
+        } catch (StreamConstraintsException e) {
+            throw JsonException.malformed("it is nested too deeply");
+        } catch (JacksonException e) {
+            throw malformed(text, e.getLocation());
+        }
+    }
+
+    /** @param escapes further characters that may stand behind a backslash and then mean themselves */
+    public static Json read(String text, String escapes) throws JsonException {
+        return read(ESCAPED.matcher(text)
+                .replaceAll(pair ->
+                        Matcher.quoteReplacement(escapes.contains(pair.group(1)) ? pair.group(1) : pair.group())));
+    }
+
+    /** @param location where a document stops to be JSON */
+    private static JsonException malformed(String text, TokenStreamLocation location) {
+        int at = Math.clamp(location.getCharOffset(), 0, text.length());
+        String unseen = at == text.length() ? null : unseen(text, at);
+        return JsonException.malformed(unseen == null ? LookAlikes.place(text, at) + " isn't well-formed" : unseen);
+    }
+
+    /** What is at a place, if people don't see it. */
+    private static @Nullable String unseen(String text, int at) {
+        char c = text.charAt(at);
+        if (c < ' ') {
+            String what = c == '\t' ? "a tab" : c == '\n' || c == '\r' ? "the end of a line" : "a control character";
+            return LookAlikes.place(text, at) + " has " + what + " within a value";
+        }
+        return LookAlikes.find(text, at, at + 1);
+    }
+
+    private static Json value(JsonParser parser, @Nullable JsonToken token) throws JsonException {
+        return switch (token) {
+            case START_OBJECT -> members(parser);
+            case START_ARRAY -> items(parser);
+            case VALUE_STRING -> new Json.Text(parser.getString());
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new Json.Numeral(parser.getString());
+            case VALUE_TRUE -> new Json.Flag(true);
+            case VALUE_FALSE -> new Json.Flag(false);
+            case VALUE_NULL -> new Json.Nothing();
+            case null, default -> throw JsonException.malformed("it is empty");
+        };
+    }
+
+    private static Json members(JsonParser parser) throws JsonException {
+        Map<String, Json> members = new LinkedHashMap<>();
+        while (parser.nextToken() != JsonToken.END_OBJECT) {
+            String name = parser.currentName();
+            if (members.put(name, value(parser, parser.nextToken())) != null) {
+                throw JsonException.duplicate(name);
+            }
+        }
+        return new Json.Members(members);
+    }
+
+    private static Json items(JsonParser parser) throws JsonException {
+        List<Json> items = new ArrayList<>();
+        for (JsonToken token = parser.nextToken(); token != JsonToken.END_ARRAY; token = parser.nextToken()) {
+            items.add(value(parser, token));
+        }
+        return new Json.Items(items);
+    }
+}

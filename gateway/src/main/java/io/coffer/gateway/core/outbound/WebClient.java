@@ -1,0 +1,121 @@
+package io.coffer.gateway.core.outbound;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * A small HTTP/1.1 client whose connections pass an {@link OutboundGuard}. The JDK's client cannot be used, because it resolves names and
+ * connects by itself. Each call has a connection of its own, follows no redirect, and ends within its time however slowly the server or
+ * the resolver answers. Messages of exceptions name the host, but never the path, the query or a header. Thread-safe.
+ */
+public final class WebClient {
+    private static final int MAX_PORT = 65_535;
+
+    private final OutboundGuard guard;
+    private final Trust trust;
+    private final Duration timeout;
+    private final int maxAnswerBytes;
+
+    /**
+     * @param timeout of a whole call
+     * @param maxAnswerBytes the longest body that is accepted
+     */
+    public WebClient(OutboundGuard guard, Trust trust, Duration timeout, int maxAnswerBytes) {
+        this.guard = guard;
+        this.trust = trust;
+        this.timeout = timeout;
+        this.maxAnswerBytes = maxAnswerBytes;
+    }
+
+    /** Whether the address is one that this client can ask: {@code http} or {@code https}, with a host and without a user. */
+    public static boolean canAsk(URI uri) {
+        return ("http".equalsIgnoreCase(uri.getScheme()) || isSecure(uri))
+                && uri.getHost() != null
+                && uri.getRawUserInfo() == null
+                && uri.getPort() <= MAX_PORT;
+    }
+
+    /** Returns the answer whatever its status is, a redirect included. */
+    public WebAnswer get(URI uri, Map<String, String> headers) throws IOException {
+        return call("GET", uri, headers, new byte[0]);
+    }
+
+    /** Returns the answer whatever its status is, a redirect included. */
+    public WebAnswer post(URI uri, Map<String, String> headers, byte[] body) throws IOException {
+        return call("POST", uri, headers, body);
+    }
+
+    private WebAnswer call(String method, URI uri, Map<String, String> headers, byte[] body) throws IOException {
+        if (!canAsk(uri)) {
+            throw new IOException("an address must begin with http:// or https:// and name a host, but no user");
+        }
+        byte[] head = head(method, URI.create(uri.toASCIIString()), headers, body.length);
+        // Interrupting a virtual thread closes the socket that it waits for.
+        FutureTask<WebAnswer> call = new FutureTask<>(() -> exchange(uri, head, body));
+        Thread.ofVirtual().name("outbound-http").start(call);
+        try {
+            return call.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            throw new SocketTimeoutException(uri.getHost() + " has not answered within " + timeout);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException failure
+                    ? failure
+                    : new IOException(uri.getHost() + " could not be asked", e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while " + uri.getHost() + " was asked");
+        } finally {
+            call.cancel(true);
+        }
+    }
+
+    private WebAnswer exchange(URI uri, byte[] head, byte[] body) throws IOException {
+        String host = uri.getHost().replace("[", "").replace("]", "");
+        int port = uri.getPort() >= 0 ? uri.getPort() : isSecure(uri) ? 443 : 80;
+        try (Socket plain = guard.connect(host, port, timeout);
+                Socket socket = isSecure(uri) ? trust.secure(plain, host) : plain) {
+            OutputStream out = socket.getOutputStream();
+            out.write(head);
+            out.write(body);
+            out.flush();
+            return new AnswerReader(new BufferedInputStream(socket.getInputStream()), maxAnswerBytes).read();
+        }
+    }
+
+    private static byte[] head(String method, URI uri, Map<String, String> headers, int length) throws IOException {
+        StringBuilder head = new StringBuilder(method)
+                .append(' ')
+                .append(uri.getRawPath().isEmpty() ? "/" : uri.getRawPath())
+                .append(uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery())
+                .append(" HTTP/1.1\r\nHost: ")
+                .append(uri.getRawAuthority())
+                .append("\r\nUser-Agent: Coffer\r\nConnection: close\r\n");
+        if (method.equals("POST")) {
+            head.append("Content-Length: ").append(length).append("\r\n");
+        }
+        for (Map.Entry<String, String> header : headers.entrySet()) {
+            String line = header.getKey() + ": " + header.getValue();
+            if (!line.chars().allMatch(c -> c >= ' ' && c <= '~')) {
+                throw new IOException("a header of the request has a character that is not visible ASCII");
+            }
+            head.append(line).append("\r\n");
+        }
+        return head.append("\r\n").toString().getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private static boolean isSecure(URI uri) {
+        return "https".equalsIgnoreCase(uri.getScheme());
+    }
+}

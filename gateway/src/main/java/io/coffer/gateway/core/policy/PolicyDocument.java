@@ -1,0 +1,95 @@
+package io.coffer.gateway.core.policy;
+
+import io.coffer.common.text.LookAlikes;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.json.Json;
+import io.coffer.gateway.core.json.JsonException;
+import io.coffer.gateway.core.json.JsonReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the JSON of a policy of any kind. Its errors are MalformedPolicy. */
+final class PolicyDocument {
+    private static final String NEWEST_VERSION = "2012-10-17";
+    private static final String FIRST_VERSION = "2008-10-17";
+    private static final Set<String> ELEMENTS = Set.of("Version", "Id", "Statement");
+
+    /** How MinIO spells {@code Id} in identity policies. */
+    private static final String MINIO_ID = "ID";
+
+    /** What a policy is attached to, which decides what its statements must and may hold. */
+    enum Kind {
+        BUCKET,
+        IDENTITY,
+        TRUST
+    }
+
+    private PolicyDocument() {}
+
+    /** Reads a policy that is not that of a bucket. */
+    static Statements read(String text, Kind kind) throws RequestException {
+        return read(text, kind, new Resource.InS3("", null));
+    }
+
+    /** @param bucket the one whose policy it is */
+    static Statements read(String text, Kind kind, Resource.InS3 bucket) throws RequestException {
+        Map<String, Json> members = members(text);
+        for (String name : members.keySet()) {
+            if (!ELEMENTS.contains(name) && !(kind == Kind.IDENTITY && name.equals(MINIO_ID))) {
+                throw Malformed.policy("Unknown field " + Malformed.echo(name));
+            }
+        }
+        if (members.containsKey("Id") && !(members.get("Id") instanceof Json.Text)) {
+            throw Malformed.syntax();
+        }
+        StatementReader reader = new StatementReader(kind, bucket, hasVariables(members.get("Version")));
+        List<Statement> statements = new ArrayList<>();
+        for (Json statement : statements(members.get("Statement"))) {
+            statements.add(reader.read(statement, statements.size() + 1));
+        }
+        return Statements.of(statements);
+    }
+
+    private static Map<String, Json> members(String text) throws RequestException {
+        if (!text.stripLeading().startsWith("{")) {
+            String unseen = LookAlikes.find(text, 0, 1);
+            throw Malformed.policy(RequestError.MALFORMED_POLICY.message() + (unseen == null ? "" : ": " + unseen));
+        }
+        try {
+            if (JsonReader.read(text) instanceof Json.Members(Map<String, Json> members)) {
+                return members;
+            }
+            throw Malformed.syntax();
+        } catch (JsonException e) {
+            String duplicate = e.duplicate();
+            if (duplicate != null) {
+                throw Malformed.policy("Duplicate field " + Malformed.echo(duplicate));
+            }
+            throw Malformed.policy("This policy contains invalid Json: " + e.getMessage());
+        }
+    }
+
+    /** Without a version a policy is of the first, in which variables are plain text. */
+    private static boolean hasVariables(@Nullable Json version) throws RequestException {
+        return switch (version) {
+            case null -> false;
+            case Json.Text(String text) when text.equals(NEWEST_VERSION) -> true;
+            case Json.Text(String text) when text.equals(FIRST_VERSION) -> false;
+            default -> throw Malformed.policy("The policy must contain a valid version string");
+        };
+    }
+
+    private static List<Json> statements(@Nullable Json json) throws RequestException {
+        return switch (json) {
+            case null -> throw Malformed.policy("Missing required field Statement");
+            case Json.Items(List<Json> items)
+            when items.isEmpty() -> throw Malformed.policy("Could not parse the policy: Statement is empty!");
+            case Json.Items(List<Json> items) -> items;
+            default -> List.of(json);
+        };
+    }
+}

@@ -1,0 +1,23 @@
+package io.coffer.gateway.core.policy;
+
+import io.coffer.gateway.core.error.RequestException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What conditions ask of a request. May look things up, and so block; a fact that nobody asks for costs nothing. */
+public interface PolicyFacts {
+    /** The value of a key; null when the request has none. Of a key with several values, the first. */
+    @Nullable
+    String value(ConditionKey key) throws RequestException;
+
+    /** The values of a key that may have several. */
+    default List<String> values(ConditionKey key) throws RequestException {
+        String value = value(key);
+        return value == null ? List.of() : List.of(value);
+    }
+
+    /** Waits until the request may spend another slice of {@link Effort}. SlowDown if it may not. */
+    default void pause() throws RequestException {
+        Effort.restInOrder();
+    }
+}

@@ -1,0 +1,25 @@
+package io.coffer.gateway.core.policy;
+
+import io.coffer.gateway.core.error.RequestException;
+import org.jspecify.annotations.Nullable;
+
+/** What the owner of a resource says about a request. The {@link Evaluator} asks only for what decides, since answers may cost a lookup. */
+public interface ResourceRules {
+    /** The statement of the resource's policy that denies the request; null when none does. */
+    @Nullable
+    Match denial(Question question) throws RequestException;
+
+    /** Whether the resource belongs to the principal's own account. */
+    boolean isOwn(Question question) throws RequestException;
+
+    /** Whether even the resource's own account needs a grant. */
+    default boolean isAlwaysNeeded() {
+        return false;
+    }
+
+    /** Of all that allows the request, what names the principal most closely. */
+    Grant grant(Question question) throws RequestException;
+
+    /** Why {@link #grant} last found nothing, for people. */
+    String whyNoGrant(Question question);
+}

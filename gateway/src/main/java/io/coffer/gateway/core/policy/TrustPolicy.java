@@ -1,0 +1,51 @@
+package io.coffer.gateway.core.policy;
+
+import io.coffer.gateway.core.error.RequestException;
+import java.util.Set;
+
+/** The policy that says who may assume a role. {@link Evaluator#assume} asks it. Immutable, thread-safe. */
+public final class TrustPolicy {
+    private final String text;
+    private final Statements statements;
+
+    private TrustPolicy(String text, Statements statements) {
+        this.text = text;
+        this.statements = statements;
+    }
+
+    /**
+     * Reads a policy as a client wrote it. The caller limits its size.
+     *
+     * @throws RequestException MalformedPolicyDocument
+     */
+    public static TrustPolicy parse(String text) throws RequestException {
+        try {
+            return new TrustPolicy(text, PolicyDocument.read(text, PolicyDocument.Kind.TRUST));
+        } catch (RequestException e) {
+            throw Malformed.document(e);
+        }
+    }
+
+    /** Reads a policy that was stored. If that fails, nobody may assume the role. */
+    public static TrustPolicy parseStored(String text) {
+        try {
+            return parse(text);
+        } catch (RequestException e) {
+            return new TrustPolicy(text, Statements.unreadable());
+        }
+    }
+
+    /** As the client wrote it. */
+    public String text() {
+        return text;
+    }
+
+    /** All that it names as principals. */
+    public Set<PrincipalName> principals() {
+        return statements.principals();
+    }
+
+    Statements statements() {
+        return statements;
+    }
+}

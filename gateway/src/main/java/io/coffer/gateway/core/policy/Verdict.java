@@ -1,0 +1,78 @@
+package io.coffer.gateway.core.policy;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** What the {@link Evaluator} says of a question, and why. Immutable. */
+public final class Verdict {
+    private final Outcome outcome;
+    private final String action;
+    private final List<Match> statements;
+    private final Supplier<String> reason;
+
+    /** The three answers of Amazon's simulator. */
+    public enum Outcome {
+        ALLOWED,
+        /** A statement denies it. */
+        EXPLICIT_DENY,
+        /** Nothing denies it, but something that has to allow it does not. */
+        IMPLICIT_DENY
+    }
+
+    private Verdict(Outcome outcome, String action, List<Match> statements, Supplier<String> reason) {
+        this.outcome = outcome;
+        this.action = action;
+        this.statements = statements;
+        this.reason = reason;
+    }
+
+    static Verdict allowed(String action, List<Match> statements) {
+        return new Verdict(Outcome.ALLOWED, action, statements, () -> "");
+    }
+
+    static Verdict denied(String action, Match statement) {
+        return new Verdict(Outcome.EXPLICIT_DENY, action, List.of(statement), () -> "");
+    }
+
+    static Verdict notAllowed(String action, Supplier<String> reason) {
+        return new Verdict(Outcome.IMPLICIT_DENY, action, List.of(), reason);
+    }
+
+    public Outcome outcome() {
+        return outcome;
+    }
+
+    public boolean isAllowed() {
+        return outcome == Outcome.ALLOWED;
+    }
+
+    /** The statement that denies, or the first that allows of each kind of policy that was needed; empty for an implicit deny. */
+    public List<Match> statements() {
+        return Collections.unmodifiableList(statements);
+    }
+
+    /** One sentence for people, which names the policy and the statement. It is put together only when somebody asks. */
+    public String why() {
+        return switch (outcome) {
+            case ALLOWED ->
+                statements.isEmpty()
+                        ? action + " needs no policy to allow it"
+                        : action + " is allowed by "
+                                + statements.stream().map(Match::describe).collect(Collectors.joining(" and by "));
+            case EXPLICIT_DENY -> {
+                Match denial = statements.getFirst();
+                yield denial.source() == Match.Source.BUCKET
+                        ? "the bucket's policy denies " + action + ": " + denial.statement()
+                        : denial.describe() + " denies " + action;
+            }
+            case IMPLICIT_DENY -> reason.get();
+        };
+    }
+
+    @Override
+    public String toString() {
+        return outcome + ": " + why();
+    }
+}

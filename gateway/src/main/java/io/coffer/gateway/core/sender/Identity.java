@@ -1,0 +1,76 @@
+package io.coffer.gateway.core.sender;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.identity.Lineage;
+import io.coffer.common.metadata.identity.OperatorRole;
+import io.coffer.gateway.core.policy.Principal;
+import io.coffer.gateway.core.policy.Rights;
+
+/** Who sent a request. */
+public sealed interface Identity {
+    Identity ANONYMOUS = new Anonymous();
+
+    /** Nobody that is known. */
+    record Anonymous() implements Identity {
+        @Override
+        public Principal principal() {
+            return Principal.ANONYMOUS;
+        }
+
+        @Override
+        public Rights rights() {
+            return Rights.NONE;
+        }
+    }
+
+    /**
+     * The holder of an access key that signed the request.
+     *
+     * @param account that answers for the holder, and owns what it creates
+     * @param principal who the holder is to policies
+     * @param rights the policies that the holder brings along
+     */
+    record Signed(Account account, String accessKey, Principal principal, Rights rights, Standing standing)
+            implements Identity {
+        /** The holder of a permanent key. */
+        public Signed(Account account, String accessKey, Principal principal, Rights rights) {
+            this(
+                    account,
+                    accessKey,
+                    principal,
+                    rights,
+                    new Standing(
+                            Standing.Kind.KEY,
+                            account.root() && rights.isUnlimited() ? OperatorRole.FULL : OperatorRole.NONE,
+                            new Lineage(
+                                    account.id(),
+                                    principal instanceof Principal.User user ? user.id() : "",
+                                    0,
+                                    accessKey,
+                                    0)));
+        }
+
+        /** The account's root. */
+        public Signed(Account account, String accessKey) {
+            this(
+                    account,
+                    accessKey,
+                    new Principal.Root(account.id(), account.canonicalId(), account.name()),
+                    Rights.ROOT);
+        }
+
+        public AccountId accountId() {
+            return account.id();
+        }
+    }
+
+    Principal principal();
+
+    Rights rights();
+
+    /** The tenant of the sender's account; empty if it has none, and for anonymous requests. */
+    default String tenant() {
+        return this instanceof Signed signed ? signed.account().tenant() : "";
+    }
+}

@@ -1,5 +1,0 @@
-/** Keeps what visitors ask for in memory and on disk, under names that never stand for other bytes. */
-@NullMarked
-package io.coffer.gateway.delivery.cache;
-
-import org.jspecify.annotations.NullMarked;

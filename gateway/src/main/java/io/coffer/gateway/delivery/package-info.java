@@ -1,5 +1,0 @@
-/** Serves objects to visitors and can only read: the delivery host, and the answers that websites share with it. */
-@NullMarked
-package io.coffer.gateway.delivery;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,251 @@
+package io.coffer.gateway.feature.accesslog;
+
+import io.coffer.common.concurrent.NamedThreads;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.access.auth.ResourceFacts;
+import io.coffer.gateway.access.encryption.ObjectEncryption;
+import io.coffer.gateway.access.grants.AccessLists;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.switches.SwitchSource;
+import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.core.xml.BucketLoggingStatus;
+import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.metadata.ClusterMapCache;
+import io.coffer.gateway.store.metadata.GatewayShare;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.ObjectWriter;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The access logs of one gateway. Requests add lines to the stream of their bucket. With every tick the new lines are sent to the cluster, and
+ * those that have not arrived since the tick before are written to the gateway's disk. So a line is in memory only for two ticks at most.
+ * Thread-safe.
+ */
+public final class AccessLogs implements AccessLog {
+    private static final Logger LOG = LoggerFactory.getLogger(AccessLogs.class);
+
+    /** Two of these are less than the second that a killed gateway may lose. */
+    private static final Duration TICK = Duration.ofMillis(400);
+
+    /** How long a gateway that stops waits for targets before it leaves its lines on the disk. */
+    private static final Duration LAST_CHANCE = Duration.ofSeconds(5);
+
+    private static final Duration LAST_TICKS = Duration.ofMillis(20);
+    private static final String DIRECTORY = "access-logs";
+
+    /** Streams that write at the same time. */
+    private static final int AT_A_TIME = 64;
+
+    private final Parts parts;
+    private final LogLedger ledger;
+    private final LogUploads uploads;
+    private final LogConfigurations configurations;
+    private final ConcurrentHashMap<LogRoute, LogStream> streams = new ConcurrentHashMap<>();
+    private volatile @Nullable Spool spool;
+
+    /**
+     * What access logs stand on.
+     *
+     * @param random a source for the calling thread
+     */
+    public record Parts(
+            MetadataService metadata,
+            BucketDocuments documents,
+            BucketChanges changes,
+            ResourceFacts facts,
+            AccessCheck access,
+            AccessLists lists,
+            ObjectWriter writer,
+            ObjectEncryption encryption,
+            SwitchSource profiles,
+            InstantSource clock,
+            Supplier<RandomGenerator> random) {}
+
+    public AccessLogs(Parts parts) {
+        this(parts, LogLedger.Room.DEFAULT);
+    }
+
+    AccessLogs(Parts parts, LogLedger.Room room) {
+        this.parts = parts;
+        this.ledger = new LogLedger(room);
+        LogTargets targets =
+                new LogTargets(parts.metadata(), parts.facts(), parts.access(), parts.lists(), parts.profiles());
+        this.uploads = new LogUploads(parts.metadata(), parts.writer(), parts.encryption(), targets, parts.random());
+        this.configurations =
+                new LogConfigurations(parts.metadata(), parts.documents(), parts.changes(), targets, uploads);
+    }
+
+    public LogConfigurations configurations() {
+        return configurations;
+    }
+
+    public LogLedger ledger() {
+        return ledger;
+    }
+
+    /** Records nothing before {@link #start}. */
+    @Override
+    public void record(Bucket bucket, Supplier<LoggedRequest> request) {
+        Spool files = spool;
+        if (!AccessLog.isOn(bucket) || files == null) {
+            return;
+        }
+        try {
+            Switches switches = switchesOf(bucket);
+            BucketLoggingStatus.Stored logging = configurations.find(bucket);
+            if (logging == null || !switches.get(Switch.LOGGING)) {
+                return;
+            }
+            LoggedRequest logged = request.get();
+            byte[] line = LogLine.of(logging.sourceOwner(), bucket.name(), logged);
+            // Inside compute, so that a stream that is being removed for being idle gets no line.
+            streams.compute(LogRoute.of(bucket, logging), (route, known) -> {
+                LogStream stream = known == null ? newStream(route, files) : known;
+                stream.deliverEvery(Duration.ofSeconds(switches.get(Switch.LOGGING_INTERVAL)));
+                stream.backlog.add(
+                        line, TimeUnit.MILLISECONDS.toDays(logged.origin().arrivedMillis()));
+                return stream;
+            });
+        } catch (RequestException e) {
+            ledger.countDropped(LogLedger.Loss.UNREADABLE, 1);
+        } catch (RuntimeException e) {
+            ledger.countDropped(LogLedger.Loss.UNREADABLE, 1);
+            LOG.error("a request to {} could not be described for its access log", bucket.name(), e);
+        }
+    }
+
+    /** A download may end while the metadata cannot be asked. Its line is kept all the same. */
+    private Switches switchesOf(Bucket bucket) {
+        try {
+            return parts.profiles().ofBucket(bucket);
+        } catch (RequestException e) {
+            return parts.profiles().lastOfCluster();
+        }
+    }
+
+    private LogStream newStream(LogRoute route, Spool files) {
+        return new LogStream(route, files, uploads, ledger, parts.clock());
+    }
+
+    /**
+     * Begins to record and to deliver. Close the result after the last request was answered.
+     *
+     * @param home where the directory for lines that have to wait is made
+     */
+    public AutoCloseable start(FileSystem home, ClusterMapCache maps, NodeId self) {
+        open(home);
+        // Platform threads, because they read and delete files of the spool, whose disk may hang.
+        ExecutorService shippers = Executors.newFixedThreadPool(AT_A_TIME, new NamedThreads("access-log"));
+        // A platform thread, because a gateway that is busy with requests keeps virtual threads waiting.
+        Thread ticker = Thread.ofPlatform().name("access-logs").daemon().start(() -> tickUntilInterrupted(shippers));
+        Thread sweeper = Thread.ofVirtual().start(() -> sweeper().run(() -> GatewayShare.of(maps.get(), self)));
+        return () -> {
+            sweeper.interrupt();
+            ticker.interrupt();
+            try {
+                ticker.join();
+                long end = System.nanoTime() + LAST_CHANCE.toNanos();
+                while (!streams.isEmpty() && end - System.nanoTime() > 0) {
+                    tick(shippers, true);
+                    Thread.sleep(LAST_TICKS);
+                }
+            } finally {
+                shippers.shutdownNow();
+                leave();
+            }
+        };
+    }
+
+    /** Takes over the lines that an earlier run has left on the disk. */
+    void open(FileSystem home) {
+        Spool files = new Spool(home, DIRECTORY, parts.clock().millis());
+        try {
+            for (String file : files.files()) {
+                adopt(files, file);
+            }
+        } catch (IOException e) {
+            LOG.warn("access logs that may wait on the disk cannot be listed: {}", e.getMessage());
+        }
+        spool = files;
+    }
+
+    private void adopt(Spool files, String file) {
+        try {
+            Spool.Content content = files.read(file);
+            streams.computeIfAbsent(content.route(), route -> newStream(route, files))
+                    .backlog
+                    .adopt(file, content);
+        } catch (Spool.DamagedException e) {
+            LOG.warn("the lines of an access log in {} are dropped: {}", file, e.getMessage());
+            ledger.countDropped(LogLedger.Loss.UNREADABLE, 1);
+            files.delete(file);
+        } catch (IOException e) {
+            LOG.warn("the lines of an access log in {} wait for the next start: {}", file, e.getMessage());
+        }
+    }
+
+    LogSweeper sweeper() {
+        return new LogSweeper(parts.metadata(), configurations, ledger, parts.clock());
+    }
+
+    private void tickUntilInterrupted(Executor shippers) {
+        try {
+            while (true) {
+                Thread.sleep(TICK);
+                try {
+                    tick(shippers, false);
+                } catch (RuntimeException e) {
+                    LOG.error("access logs could not be sent on", e);
+                }
+            }
+        } catch (InterruptedException e) {
+            // The gateway stops.
+        }
+    }
+
+    /** @param last whether the gateway stops, so that objects are completed before they are due */
+    void tick(Executor shippers, boolean last) {
+        for (LogStream stream : streams.values()) {
+            boolean behind = stream.backlog.isBehind();
+            stream.backlog.cut();
+            if (behind) {
+                stream.backlog.spill();
+            }
+            if (stream.claim(last)) {
+                shippers.execute(() -> stream.ship(last));
+            }
+            streams.computeIfPresent(stream.route, (_, same) -> same.isIdle() ? null : same);
+        }
+    }
+
+    /** Writes what is still in memory to the disk, for the next run. */
+    void leave() {
+        for (LogStream stream : streams.values()) {
+            stream.backlog.cut();
+            int lost = stream.backlog.spill();
+            if (lost > 0) {
+                LOG.warn(
+                        "{} lines of the access log of {} are lost: neither the target nor the disk takes them",
+                        lost,
+                        stream.route.source());
+            }
+        }
+    }
+}

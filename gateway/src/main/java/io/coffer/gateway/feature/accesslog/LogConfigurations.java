@@ -1,0 +1,79 @@
+package io.coffer.gateway.feature.accesslog;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.xml.BucketLoggingStatus;
+import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketChanges;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads and changes where the access logs of buckets go. Thread-safe. */
+public final class LogConfigurations {
+    private static final Logger LOG = LoggerFactory.getLogger(LogConfigurations.class);
+
+    private final MetadataService metadata;
+    private final BucketDocuments documents;
+    private final BucketChanges changes;
+    private final LogTargets targets;
+    private final LogUploads uploads;
+
+    LogConfigurations(
+            MetadataService metadata,
+            BucketDocuments documents,
+            BucketChanges changes,
+            LogTargets targets,
+            LogUploads uploads) {
+        this.metadata = metadata;
+        this.documents = documents;
+        this.changes = changes;
+        this.targets = targets;
+        this.uploads = uploads;
+    }
+
+    /** Null if the bucket has no logging. */
+    public BucketLoggingStatus.@Nullable Stored find(Bucket bucket) throws RequestException {
+        return documents.find(
+                bucket, DocumentKind.LOGGING, BucketLoggingStatus.Stored.class, BucketLoggingStatus.Stored::parse);
+    }
+
+    /** Switches logging on, or sends it elsewhere, if the request's sender may. */
+    public void put(Bucket bucket, BucketLoggingStatus asked, Request request) throws RequestException {
+        ByteBuffer document = targets.accept(bucket, asked, request).toXml();
+        deliverBeforeChange(bucket);
+        changes.put(bucket, DocumentKind.LOGGING, document);
+    }
+
+    public void switchOff(Bucket bucket) throws RequestException {
+        if (AccessLog.isOn(bucket)) {
+            deliverBeforeChange(bucket);
+            changes.remove(bucket, DocumentKind.LOGGING);
+        }
+    }
+
+    /** After the change nobody would look for what a dead gateway has left in the old target. A target in trouble does not prevent the change. */
+    private void deliverBeforeChange(Bucket bucket) {
+        try {
+            deliver(bucket, Long.MAX_VALUE);
+        } catch (RequestException e) {
+            LOG.debug("the access log of {} cannot be completed now: {}", bucket.name(), e.getMessage());
+        }
+    }
+
+    /** Completes the objects under the prefix of a bucket's log that were due before some time, and returns their number. */
+    int deliver(Bucket source, long dueBeforeMillis) throws RequestException {
+        BucketLoggingStatus.Stored logging = find(source);
+        if (logging == null) {
+            return 0;
+        }
+        Bucket target = metadata.bucket(logging.target());
+        return target.owner().equals(source.owner())
+                ? uploads.completeDue(target, LogRoute.of(source, logging).prefix(), dueBeforeMillis)
+                : 0;
+    }
+}

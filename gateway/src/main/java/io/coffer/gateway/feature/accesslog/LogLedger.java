@@ -1,0 +1,115 @@
+package io.coffer.gateway.feature.accesslog;
+
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Counts where the lines of access logs are, and holds them to the room that they may take. Thread-safe. */
+public final class LogLedger {
+    private final Room room;
+    private final AtomicLong memory = new AtomicLong();
+    private final AtomicLong disk = new AtomicLong();
+    private final LongAdder stored = new LongAdder();
+    private final LongAdder objects = new LongAdder();
+    private final LongAdder failures = new LongAdder();
+    private final Map<Loss, LongAdder> dropped = new EnumMap<>(Loss.class);
+
+    /**
+     * How much waiting lines may take.
+     *
+     * @param diskBytesOfBucket less than all, so that one target that is stuck leaves room for the others
+     */
+    record Room(long memoryBytes, long diskBytes, long diskBytesOfBucket) {
+        static final Room DEFAULT = new Room(64L << 20, 1L << 30, 256L << 20);
+    }
+
+    /** Why lines were dropped. */
+    public enum Loss {
+        /** There was no room for them. */
+        FULL,
+        /** The target is gone, or does not allow the log any more. */
+        REFUSED,
+        /** Their bucket's configuration or their file could not be read. */
+        UNREADABLE;
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    LogLedger(Room room) {
+        this.room = room;
+        for (Loss loss : Loss.values()) {
+            dropped.put(loss, new LongAdder());
+        }
+    }
+
+    Room room() {
+        return room;
+    }
+
+    /** @param stuck whether the lines cannot go anywhere now; half of the memory is kept for those that can */
+    boolean takeMemory(int bytes, boolean stuck) {
+        if (memory.addAndGet(bytes) <= (stuck ? room.memoryBytes() / 2 : room.memoryBytes())) {
+            return true;
+        }
+        memory.addAndGet(-bytes);
+        return false;
+    }
+
+    void freeMemory(int bytes) {
+        memory.addAndGet(-bytes);
+    }
+
+    void addDisk(long bytes) {
+        disk.addAndGet(bytes);
+    }
+
+    void countStored(int lines) {
+        stored.add(lines);
+    }
+
+    void countObjects(int made) {
+        objects.add(made);
+    }
+
+    void countFailure() {
+        failures.increment();
+    }
+
+    void countDropped(Loss why, int lines) {
+        Objects.requireNonNull(dropped.get(why)).add(lines);
+    }
+
+    /** Bytes of the lines that wait in memory. */
+    public long memoryBytes() {
+        return memory.get();
+    }
+
+    /** Bytes of the lines that wait on the gateway's disk. */
+    public long diskBytes() {
+        return disk.get();
+    }
+
+    /** Lines that are safe in the cluster. */
+    public long stored() {
+        return stored.sum();
+    }
+
+    /** Objects that were made visible. */
+    public long objects() {
+        return objects.sum();
+    }
+
+    /** Attempts to write to a target that failed, and will be repeated. */
+    public long failures() {
+        return failures.sum();
+    }
+
+    public long dropped(Loss why) {
+        return Objects.requireNonNull(dropped.get(why)).sum();
+    }
+}

@@ -1,0 +1,200 @@
+package io.coffer.gateway.feature.accesslog;
+
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.AccessControlList.Grantee;
+import io.coffer.common.metadata.bucket.AccessControlList.Permission;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.access.auth.ResourceFacts;
+import io.coffer.gateway.access.grants.AccessLists;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.AccessQuestion;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.core.acl.NamedGrant;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.Keys;
+import io.coffer.gateway.core.policy.Evaluator;
+import io.coffer.gateway.core.policy.Principal;
+import io.coffer.gateway.core.policy.Resource;
+import io.coffer.gateway.core.policy.Rights;
+import io.coffer.gateway.core.policy.Verdict;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.switches.SwitchSource;
+import io.coffer.gateway.core.xml.AccessControlPolicy;
+import io.coffer.gateway.core.xml.BucketLoggingStatus;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which buckets take whose access logs. A target belongs to the account and the region of the source, and its policy does not deny
+ * the logging service. Besides, either the person who switches logging on may write the log's objects, or the target invites logs in one of
+ * Amazon's two ways. Thread-safe.
+ */
+final class LogTargets {
+    private static final Principal SERVICE = new Principal.Service("logging.s3.amazonaws.com");
+    private static final String PUT = "s3:PutObject";
+    private static final String MISSING = "The target bucket for logging does not exist";
+
+    private final MetadataService metadata;
+    private final ResourceFacts facts;
+    private final AccessCheck access;
+    private final AccessLists lists;
+    private final SwitchSource switches;
+
+    LogTargets(
+            MetadataService metadata,
+            ResourceFacts facts,
+            AccessCheck access,
+            AccessLists lists,
+            SwitchSource switches) {
+        this.metadata = metadata;
+        this.facts = facts;
+        this.access = access;
+        this.lists = lists;
+        this.switches = switches;
+    }
+
+    /** Checks what a client asks for, and returns what is to be stored. */
+    BucketLoggingStatus.Stored accept(Bucket source, BucketLoggingStatus asked, Request request)
+            throws RequestException {
+        Bucket target = find(asked.targetBucket(), request.tenant());
+        if (!target.owner().equals(source.owner())) {
+            if (!target.tenant().isEmpty() && !target.tenant().equals(request.tenant())) {
+                throw refusal(asked.targetBucket(), MISSING);
+            }
+            throw refusal(
+                    asked.targetBucket(),
+                    "The owner for the bucket to be logged and the target bucket must be the same.");
+        }
+        if (!target.region().equals(source.region())) {
+            throw new RequestException(RequestError.CROSS_LOCATION_LOGGING)
+                    .with("SourceBucketLocation", source.region())
+                    .with("TargetBucketLocation", target.region());
+        }
+        String owner = lists.canonicalOwner(source, request);
+        BucketLoggingStatus status = asked.withGrants(grants(asked, target, owner));
+        LogRoute route = LogRoute.of(
+                source, new BucketLoggingStatus.Stored(status, target.qualifiedName(), target.id(), owner, false));
+        String key = route.key(TimeUnit.MILLISECONDS.toDays(request.nowMillis()), request.nowMillis(), 0);
+        Request toTarget = request.with(switches.ofBucket(target));
+        Keys.checkNew(key, toTarget.switches().get(Switch.KEY_NAMING));
+        boolean invited = invites(target, route, key, request.nowMillis());
+        Set<String> actions = status.grants().isEmpty() ? Set.of(PUT) : Set.of(PUT, "s3:PutObjectAcl");
+        boolean mayWrite = access.ask(new AccessQuestion(
+                        toTarget, actions, new Target.ObjectTarget(target.name(), key), target, null))
+                != null;
+        boolean ofOwner = source.owner().equals(request.identity().principal().account());
+        if (!mayWrite && !(invited && ofOwner && status.grants().isEmpty())) {
+            throw refusal(
+                    asked.targetBucket(),
+                    "You may not write under the target prefix yourself (" + String.join(", ", new TreeSet<>(actions))
+                            + "). Without that, only the bucket's own account can switch logging on, without target grants, and the"
+                            + " target bucket must allow s3:PutObject to the service logging.s3.amazonaws.com in its policy or give"
+                            + " the log-delivery group WRITE permission.");
+        }
+        return new BucketLoggingStatus.Stored(status, target.qualifiedName(), target.id(), owner, !mayWrite);
+    }
+
+    /** The grants with each grantee named by its canonical id or its group. */
+    private List<NamedGrant> grants(BucketLoggingStatus asked, Bucket target, String owner) throws RequestException {
+        if (asked.grants().isEmpty()) {
+            return List.of();
+        }
+        if (!countsGrants(target)) {
+            throw RequestException.invalidArgument(
+                    "Target grants not allowed for bucket owner enforced buckets", "TargetGrants", null);
+        }
+        return lists.ofLogObjects(target, asked.grants(), owner).grants().stream()
+                .map(NamedGrant::of)
+                .toList();
+    }
+
+    /**
+     * The bucket that takes an object of a log now. A bucket that was made in the place of the target takes it only if it has the same owner
+     * and invites it.
+     *
+     * @throws RequestException InvalidTargetBucketForLogging if there is none; another error if that cannot be told now
+     */
+    Bucket require(LogRoute route, String key, long nowMillis) throws RequestException {
+        String name = route.status().targetBucket();
+        Bucket target = find(route.logging().target(), "");
+        if (!target.owner().equals(route.owner())) {
+            throw refusal(name, "The target bucket belongs to another account now.");
+        }
+        boolean replaced = !target.id().equals(route.logging().targetId());
+        if (!invites(target, route, key, nowMillis)
+                && (replaced || route.logging().byInvitation())) {
+            throw refusal(
+                    name,
+                    replaced
+                            ? "The target bucket was deleted and made again, and the new one does not invite access logs."
+                            : "The target bucket no longer invites access logs.");
+        }
+        return target;
+    }
+
+    /** The access control list of an object of the log; null where only its owner has any rights. */
+    @Nullable
+    AccessControlList listOf(LogRoute route, Bucket target) throws RequestException {
+        List<NamedGrant> grants = route.status().grants();
+        if (grants.isEmpty() || !countsGrants(target)) {
+            return null;
+        }
+        List<AccessControlList.Grant> all = new ArrayList<>();
+        all.add(new AccessControlList.Grant(new Grantee.User(route.logging().sourceOwner()), Permission.FULL_CONTROL));
+        for (NamedGrant grant : grants) {
+            all.add(new AccessControlList.Grant(AccessControlPolicy.grantee(grant.grantee()), grant.permission()));
+        }
+        return new AccessControlList(all);
+    }
+
+    /** Whether the target's policy or grants allow the logging service to write the key. Refuses if its policy denies that. */
+    private boolean invites(Bucket target, LogRoute route, String key, long nowMillis) throws RequestException {
+        Map<String, List<String>> given = Map.of(
+                "aws:SourceArn", List.of("arn:aws:s3:::" + route.source()),
+                "aws:SourceAccount", List.of(route.owner().value()),
+                "aws:SecureTransport", List.of("true"),
+                "aws:CurrentTime", List.of(Instant.ofEpochMilli(nowMillis).toString()),
+                "aws:EpochTime", List.of(Long.toString(TimeUnit.MILLISECONDS.toSeconds(nowMillis))),
+                "s3:x-amz-acl", List.of("bucket-owner-full-control"));
+        Resource object = Resource.InS3.of(target, key, target.tenant());
+        Verdict verdict =
+                Evaluator.simulate(SERVICE, Rights.NONE, PUT, object, given, facts.policy(target), target.owner());
+        if (verdict.outcome() == Verdict.Outcome.EXPLICIT_DENY) {
+            throw refusal(
+                    route.status().targetBucket(),
+                    "The policy of the target bucket denies s3:PutObject to the service logging.s3.amazonaws.com in "
+                            + verdict.statements().getFirst().statement() + ".");
+        }
+        AccessControlList acl = countsGrants(target) ? facts.acl(target) : null;
+        return verdict.isAllowed()
+                || acl != null
+                        && acl.grants().stream()
+                                .anyMatch(grant -> grant.grantee() instanceof Grantee.LogDelivery
+                                        && grant.permission().includes(Permission.WRITE));
+    }
+
+    private boolean countsGrants(Bucket target) throws RequestException {
+        return AccessLists.count(target, switches.ofBucket(target));
+    }
+
+    private Bucket find(String name, String tenant) throws RequestException {
+        try {
+            return metadata.bucket(name, tenant);
+        } catch (RequestException e) {
+            throw e.error() == RequestError.NO_SUCH_BUCKET ? refusal(name, MISSING) : e;
+        }
+    }
+
+    private static RequestException refusal(String target, String why) {
+        return new RequestException(RequestError.INVALID_TARGET_BUCKET_FOR_LOGGING, why).with("TargetBucket", target);
+    }
+}

@@ -1,0 +1,269 @@
+package io.coffer.gateway.feature.accesslog;
+
+import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.id.UploadId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply.Entry;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.CompleteReply;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.upload.Upload;
+import io.coffer.common.metadata.upload.UploadCommand;
+import io.coffer.gateway.access.encryption.ObjectEncryption;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Refusals;
+import io.coffer.gateway.store.object.BucketLister;
+import io.coffer.gateway.store.object.ObjectWriter;
+import io.coffer.gateway.store.object.StoredBody;
+import io.coffer.gateway.store.object.WriteEncryption;
+import io.coffer.gateway.store.payload.BodyDigests;
+import io.coffer.gateway.store.payload.ObjectBody;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the objects of access logs. Each is a multipart upload in the target bucket that gets a part whenever there are new lines, and is
+ * completed when it is due. So lines are in the cluster long before anybody sees them, and any gateway can finish what another one began.
+ * Thread-safe.
+ */
+final class LogUploads {
+    /** The stored header that marks an upload as a log's, and says when it is due. Clients can neither set nor see it. */
+    static final String DUE = "x-coffer-log-due";
+
+    /** Completing an upload is one command, which reads all of its parts. */
+    private static final int MAX_PARTS = 2000;
+
+    /** An object that has reached this size takes no more lines. */
+    private static final long FULL_BYTES = 128L << 20;
+
+    private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
+
+    private static final int PAGE = 1000;
+
+    private final MetadataService metadata;
+    private final ObjectWriter writer;
+    private final ObjectEncryption encryption;
+    private final LogTargets targets;
+    private final Supplier<RandomGenerator> random;
+
+    /** @param random a source for the calling thread */
+    LogUploads(
+            MetadataService metadata,
+            ObjectWriter writer,
+            ObjectEncryption encryption,
+            LogTargets targets,
+            Supplier<RandomGenerator> random) {
+        this.metadata = metadata;
+        this.writer = writer;
+        this.encryption = encryption;
+        this.targets = targets;
+        this.random = random;
+    }
+
+    /**
+     * Begins an object.
+     *
+     * @param day of its first line, in days since 1970
+     * @throws RequestException InvalidTargetBucketForLogging if the target does not take the log; another error if it may later
+     */
+    Open begin(LogRoute route, long day, long dueMillis) throws RequestException {
+        String key = route.key(day, dueMillis, random.get().nextLong());
+        Bucket target = targets.require(route, key, dueMillis);
+        WriteEncryption chosen = encryption.ofOwnWrite(target);
+        Map<String, String> headers = Map.of("content-type", "text/plain", DUE, Long.toString(dueMillis));
+        ObjectAttributes attributes = new ObjectAttributes(headers, Map.of())
+                .withAcl(targets.listOf(route, target))
+                .withEncryption(chosen.encryption());
+        UploadId id = UploadId.create(metadata.births().millis(), random.get());
+        try {
+            metadata.tell(
+                    target,
+                    key,
+                    partition -> new UploadCommand.CreateUpload(
+                            partition, key, id, target.owner(), target.owner(), attributes, null, null));
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+        return new Open(target, key, id, chosen, day, dueMillis);
+    }
+
+    /** An object that takes lines. Used by one thread at a time. */
+    final class Open {
+        private final Bucket target;
+        private final String key;
+        private final UploadId id;
+        private final WriteEncryption chosen;
+        private final long day;
+        private final long dueMillis;
+        private int parts;
+        private long bytes;
+
+        private Open(Bucket target, String key, UploadId id, WriteEncryption chosen, long day, long dueMillis) {
+            this.target = target;
+            this.key = key;
+            this.id = id;
+            this.chosen = chosen;
+            this.day = day;
+            this.dueMillis = dueMillis;
+        }
+
+        long dueMillis() {
+            return dueMillis;
+        }
+
+        /** Whether lines of that day belong into it. */
+        boolean takes(long dayOfLines) {
+            return dayOfLines == day && parts < MAX_PARTS && bytes < FULL_BYTES;
+        }
+
+        /**
+         * Adds lines. After a failure the same lines must be given again: they replace the part that may have been stored.
+         *
+         * @return false if the upload is gone without them: it was completed by another gateway, aborted, or deleted with its bucket
+         */
+        boolean add(byte[] lines) throws RequestException, IOException {
+            if (!putPart(lines) && !wasCompletedWith(lines.length)) {
+                return false;
+            }
+            parts++;
+            bytes += lines.length;
+            return true;
+        }
+
+        private boolean putPart(byte[] lines) throws RequestException, IOException {
+            try (BodyDigests digests =
+                            new BodyDigests(lines.length, chosen.hasMd5Tags(), EnumSet.of(ChecksumAlgorithm.DEFAULT));
+                    StoredBody stored = writer.write(target, key, new Lines(lines), digests::update, chosen.sealer())) {
+                String etag = chosen.etag(digests);
+                StoredChecksum checksum = digests.stored(ChecksumAlgorithm.DEFAULT);
+                stored.commit(() -> metadata.tell(
+                        target,
+                        key,
+                        partition -> new UploadCommand.PutPart(
+                                partition, key, id, parts + 1, etag, stored.size(), checksum, stored.payload())));
+                return true;
+            } catch (RefusedException e) {
+                return goneOrThrow(Refusals.toS3(e));
+            } catch (RequestException e) {
+                return goneOrThrow(e);
+            }
+        }
+
+        /** Whether an attempt whose answer was lost had stored so many more bytes before somebody else completed the upload. */
+        private boolean wasCompletedWith(int more) throws RequestException {
+            CompleteReply completed = LogUploads.this.complete(target, key, id);
+            return completed != null && completed.size() == bytes + more;
+        }
+
+        /** Makes it visible. Returns false if there was nothing to make visible. */
+        boolean complete() throws RequestException {
+            return LogUploads.this.complete(target, key, id) != null;
+        }
+    }
+
+    /**
+     * Completes the uploads of logs under a prefix that were due before some time, whoever began them.
+     *
+     * @return how many objects that made
+     */
+    int completeDue(Bucket target, String prefix, long beforeMillis) throws RequestException {
+        BucketLister lister = new BucketLister(metadata);
+        int completed = 0;
+        String after = "";
+        UploadId afterId = null;
+        while (true) {
+            BucketLister.Page<Upload> page = lister.uploads(target, prefix, "", after, afterId, PAGE);
+            for (Entry<Upload> entry : page.entries()) {
+                if (entry instanceof Entry.Item<Upload>(Upload upload)) {
+                    String due = upload.attributes().headers().get(DUE);
+                    if (due != null
+                            && Long.parseLong(due) < beforeMillis
+                            && complete(target, upload.key(), upload.id()) != null) {
+                        completed++;
+                    }
+                    after = upload.key();
+                    afterId = upload.id();
+                }
+            }
+            if (!page.truncated()) {
+                return completed;
+            }
+        }
+    }
+
+    /** An upload that was completed before gives the same answer again. Returns null if it has no parts or is gone. */
+    private @Nullable CompleteReply complete(Bucket target, String key, UploadId id) throws RequestException {
+        try {
+            return metadata.tell(
+                    target,
+                    key,
+                    partition -> UploadCommand.CompleteUpload.ofAllParts(partition, key, id, target.versioning()));
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.INVALID_ARGUMENT) {
+                abortIfAbandoned(target, key, id);
+            } else {
+                goneOrThrow(Refusals.toS3(e));
+            }
+        } catch (RequestException e) {
+            goneOrThrow(e);
+        }
+        return null;
+    }
+
+    /** An upload without parts is left alone as long as its first part may be on the way. */
+    private void abortIfAbandoned(Bucket target, String key, UploadId id) throws RequestException {
+        if (metadata.births().millis() - id.birthMillis() > ABANDONED_AFTER.toMillis()) {
+            try {
+                metadata.tell(target, key, partition -> new UploadCommand.AbortUpload(partition, key, id));
+            } catch (RefusedException e) {
+                goneOrThrow(Refusals.toS3(e));
+            }
+        }
+    }
+
+    private static boolean goneOrThrow(RequestException e) throws RequestException {
+        if (e.error() == RequestError.NO_SUCH_UPLOAD || e.error() == RequestError.NO_SUCH_BUCKET) {
+            return false;
+        }
+        throw e;
+    }
+
+    private static final class Lines implements ObjectBody {
+        /** The writer takes pieces of the size that it gets from the network. */
+        private static final int PIECE_BYTES = 64 << 10;
+
+        private final byte[] bytes;
+        private int position;
+
+        Lines(byte[] bytes) {
+            this.bytes = bytes;
+        }
+
+        @Override
+        public long length() {
+            return bytes.length;
+        }
+
+        @Override
+        public @Nullable ByteBuffer read() {
+            int length = Math.min(PIECE_BYTES, bytes.length - position);
+            position += length;
+            return length == 0 ? null : ByteBuffer.wrap(bytes, position - length, length);
+        }
+
+        @Override
+        public @Nullable String trailer(String name) {
+            return null;
+        }
+    }
+}

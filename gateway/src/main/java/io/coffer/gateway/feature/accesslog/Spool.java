@@ -1,0 +1,164 @@
+package io.coffer.gateway.feature.accesslog;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.OpenMode;
+import io.coffer.common.io.StorageFile;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.xml.BucketLoggingStatus;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The files in which lines wait while their target does not take them: docs/formats/access-logs.md. A file is written once and is not
+ * synced, since it has to outlive the process only. One that a power cut has torn fails its checksum. Thread-safe.
+ */
+final class Spool {
+    private static final Logger LOG = LoggerFactory.getLogger(Spool.class);
+
+    private static final int MAGIC = 0x4346414c; // CFAL
+    private static final int VERSION = 1;
+    private static final String ENDING = ".lines";
+
+    /** What a file takes on a disk at least. Counting it bounds the number of files as well. */
+    private static final int BLOCK_BYTES = 4096;
+
+    /** A batch and its route are far shorter. */
+    private static final int MAX_FILE_BYTES = 16 << 20;
+
+    private final FileSystem home;
+    private final String directory;
+    private final AtomicLong next;
+
+    /** A file was read, and is of no use. Other errors of reading may pass. */
+    static final class DamagedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        DamagedException(String message, @Nullable Throwable cause) {
+            super(message, cause);
+        }
+    }
+
+    /** The content of a file. */
+    record Content(LogRoute route, long day, int count, ByteBuffer lines) {}
+
+    /**
+     * @param directory in {@code home}; it is made when it is first needed
+     * @param nowMillis names of files begin with it, so that they sort behind those of earlier runs
+     */
+    Spool(FileSystem home, String directory, long nowMillis) {
+        this.home = home;
+        this.directory = directory;
+        this.next = new AtomicLong(nowMillis << 16);
+    }
+
+    /** What lines of this length count as in the bounds of the spool. */
+    static long cost(int length) {
+        return (length / BLOCK_BYTES + 1L) * BLOCK_BYTES;
+    }
+
+    /** The paths of the files, the oldest first. */
+    List<String> files() throws IOException {
+        return home.exists(directory)
+                ? home.list(directory).stream()
+                        .filter(name -> name.endsWith(ENDING))
+                        .map(name -> directory + "/" + name)
+                        .toList()
+                : List.of();
+    }
+
+    /** Returns the path of the new file. */
+    String write(Content content) throws IOException {
+        if (!home.exists(directory)) {
+            home.createDirectories(directory);
+        }
+        String path = directory + "/" + HexFormat.of().toHexDigits(next.getAndIncrement()) + ENDING;
+        StorageFile file = home.open(path, OpenMode.CREATE_NEW);
+        try (file) {
+            file.write(ByteBuffer.wrap(encode(content)), 0);
+        } catch (IOException e) {
+            delete(path);
+            throw e;
+        }
+        return path;
+    }
+
+    Content read(String path) throws IOException {
+        return decode(home.readSmall(path, MAX_FILE_BYTES));
+    }
+
+    void delete(String path) {
+        try {
+            home.delete(path);
+        } catch (IOException e) {
+            LOG.warn(
+                    "{} cannot be deleted, so its lines may be delivered again after a restart: {}",
+                    path,
+                    e.getMessage());
+        }
+    }
+
+    static byte[] encode(Content content) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        DataOutputStream out = new DataOutputStream(bytes);
+        LogRoute route = content.route();
+        out.writeInt(MAGIC);
+        out.writeByte(VERSION);
+        out.writeUTF(route.source());
+        out.writeUTF(route.owner().value());
+        out.writeUTF(route.region());
+        writeBytes(route.logging().toXml(), out);
+        out.writeLong(content.day());
+        out.writeInt(content.count());
+        writeBytes(content.lines(), out);
+        out.writeInt(checksum(bytes.toByteArray(), bytes.size()));
+        return bytes.toByteArray();
+    }
+
+    static Content decode(byte[] file) throws IOException {
+        int end = file.length - Integer.BYTES;
+        if (end < 0 || ByteBuffer.wrap(file).getInt(end) != checksum(file, end)) {
+            throw new DamagedException("the file is incomplete or damaged", null);
+        }
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(file, 0, end));
+        if (in.readInt() != MAGIC || in.readUnsignedByte() != VERSION) {
+            throw new DamagedException("the file is of another format", null);
+        }
+        try {
+            LogRoute route = new LogRoute(
+                    in.readUTF(),
+                    new AccountId(in.readUTF()),
+                    in.readUTF(),
+                    BucketLoggingStatus.Stored.parse(readBytes(in)));
+            return new Content(route, in.readLong(), in.readInt(), readBytes(in));
+        } catch (RequestException e) {
+            throw new DamagedException("the file does not say where its lines go", e);
+        }
+    }
+
+    private static void writeBytes(ByteBuffer bytes, DataOutputStream out) throws IOException {
+        out.writeInt(bytes.remaining());
+        out.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
+    }
+
+    private static ByteBuffer readBytes(DataInputStream in) throws IOException {
+        return ByteBuffer.wrap(in.readNBytes(in.readInt()));
+    }
+
+    private static int checksum(byte[] bytes, int length) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, 0, length);
+        return (int) crc.getValue();
+    }
+}

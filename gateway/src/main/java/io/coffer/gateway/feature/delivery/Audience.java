@@ -1,0 +1,75 @@
+package io.coffer.gateway.feature.delivery;
+
+import io.coffer.common.metadata.bucket.AccessControlList;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.ObjectOwnership;
+import io.coffer.common.metadata.encryption.Encryption;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.gateway.core.acl.AclMode;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.feature.delivery.link.Pass;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one visitor of a delivery host may have of a bucket.
+ *
+ * @param pass null where the bucket is public and the visitor has no link
+ */
+public record Audience(
+        Bucket bucket,
+        Switches switches,
+        Openness openness,
+        @Nullable Pass pass,
+        long nowMillis) implements Terms.Check {
+    public boolean covers(String key) {
+        return pass == null || pass.covers(key);
+    }
+
+    public Terms terms() {
+        String otherwise = switches.get(Switch.DELIVERY_CACHE_CONTROL);
+        Caching caching = pass == null
+                ? new Caching.AsStored(otherwise)
+                : new Caching.Until(
+                        otherwise, TimeUnit.MILLISECONDS.toSeconds(pass.expiresMillis() - nowMillis), pass.shared());
+        return new Terms(Terms.OK, caching, this);
+    }
+
+    @Override
+    public void require(ObjectVersion version) throws RequestException {
+        if (!version.owner().equals(bucket.owner()) && !ownerMayRead(version)) {
+            throw new RequestException(
+                    RequestError.ACCESS_DENIED,
+                    "The object belongs to another account, which does not let the bucket's owner read it.");
+        }
+        Encryption encryption = version.attributes().encryption();
+        if (pass == null) {
+            openness.requirePublicKey(encryption);
+        } else if (!pass.managedKeys() && encryption != null && encryption.method() == Encryption.Method.MANAGED_KEY) {
+            throw new RequestException(
+                    RequestError.ACCESS_DENIED,
+                    "The object is encrypted with SSE-KMS, and the link's maker lacked kms:Decrypt.");
+        }
+    }
+
+    /** A bucket's owner cannot publish what it could not read through S3. */
+    private boolean ownerMayRead(ObjectVersion version) throws RequestException {
+        if (bucket.settings().ownership() == ObjectOwnership.BUCKET_OWNER_ENFORCED
+                || switches.get(Switch.ACL_MODE) != AclMode.FULL) {
+            return true;
+        }
+        AccessControlList acl = version.attributes().acl();
+        Set<AccessControlList.Grantee> owner = Set.of(
+                new AccessControlList.Grantee.User(openness.ownerOf(bucket).canonicalId()),
+                new AccessControlList.Grantee.AuthenticatedUsers(),
+                new AccessControlList.Grantee.AllUsers());
+        return acl != null
+                && acl.grants().stream()
+                        .anyMatch(grant -> owner.contains(grant.grantee())
+                                && grant.permission().includes(AccessControlList.Permission.READ));
+    }
+}

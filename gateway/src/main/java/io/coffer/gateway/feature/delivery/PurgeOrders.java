@@ -1,0 +1,94 @@
+package io.coffer.gateway.feature.delivery;
+
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.delivery.cache.ObjectCache;
+import io.coffer.gateway.feature.delivery.cache.Purges;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Refusals;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The orders to empty the caches, which are a named value of the cluster. Thread-safe. */
+public final class PurgeOrders {
+    private static final Logger LOG = LoggerFactory.getLogger(PurgeOrders.class);
+    private static final String NAME = "delivery-purges";
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final int MAX_ATTEMPTS = 32;
+
+    private final MetadataService metadata;
+
+    private record Stored(long revision, Purges purges) {}
+
+    public PurgeOrders(MetadataService metadata) {
+        this.metadata = metadata;
+    }
+
+    /** Tells all gateways to drop what they hold of the keys that begin with the prefix. */
+    public void add(Bucket bucket, String prefix) throws RequestException {
+        for (int attempt = 1; ; attempt++) {
+            Stored before = read();
+            try {
+                metadata.tell(new ClusterCommand.SetDocument(
+                        NAME,
+                        before.revision(),
+                        before.purges().with(bucket.id(), prefix).encode()));
+                return;
+            } catch (RefusedException e) {
+                if (e.refusal() != Refusal.STALE_EPOCH || attempt == MAX_ATTEMPTS) {
+                    throw Refusals.toS3(e);
+                }
+            }
+        }
+    }
+
+    private Stored read() throws RequestException {
+        try {
+            DocumentReply reply = metadata.ask(new ClusterQuery.GetDocument(NAME));
+            return new Stored(reply.revision(), Purges.decode(reply.value()));
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
+                return new Stored(0, Purges.NONE);
+            }
+            throw Refusals.toS3(e);
+        }
+    }
+
+    /** Applies the new orders to a cache. One that holds nothing costs no call. */
+    public void applyTo(ObjectCache cache) throws RequestException {
+        if (cache.isInUse()) {
+            cache.purge(read().purges());
+        }
+    }
+
+    /** Does that every second from now on. Closing the result closes the cache too. */
+    public AutoCloseable follow(ObjectCache cache) {
+        Thread follower = Thread.ofVirtual().name("delivery-purges").start(() -> {
+            try {
+                while (true) {
+                    Thread.sleep(INTERVAL);
+                    try {
+                        applyTo(cache);
+                    } catch (RequestException e) {
+                        LOG.debug("the purges cannot be read now", e);
+                    } catch (RuntimeException e) {
+                        LOG.error("the purges cannot be applied", e);
+                    }
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        return () -> {
+            follower.interrupt();
+            follower.join();
+            cache.close();
+        };
+    }
+}

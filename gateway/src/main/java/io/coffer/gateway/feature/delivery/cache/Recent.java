@@ -1,0 +1,78 @@
+package io.coffer.gateway.feature.delivery.cache;
+
+import io.coffer.gateway.core.error.RequestException;
+import java.time.InstantSource;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Answers of the metadata that are used for a second, counted from before they were asked for. Thread-safe. */
+public final class Recent<K, V extends @Nullable Object> {
+    public static final long MAX_AGE_MILLIS = 1000;
+
+    /** When the answers take more than this, all are forgotten. None of them would have lived for another second. */
+    private static final long MAX_BYTES = 16L << 20;
+
+    private final InstantSource clock;
+    private final ToIntFunction<K> keyBytes;
+    private final ToIntFunction<V> valueBytes;
+    private final ConcurrentHashMap<K, Seen<V>> seen = new ConcurrentHashMap<>();
+    private final Flights<K, Seen<V>> flights = new Flights<>();
+
+    /** Counts every answer that was added since all were last forgotten, so it is never too low. */
+    private final AtomicLong bytes = new AtomicLong();
+
+    private record Seen<V extends @Nullable Object>(V value, long askedMillis) {}
+
+    /** Asks the metadata. */
+    @FunctionalInterface
+    public interface Lookup<V extends @Nullable Object> {
+        V run() throws RequestException;
+    }
+
+    /** The two functions say about how much of the heap an entry takes. */
+    public Recent(InstantSource clock, ToIntFunction<K> keyBytes, ToIntFunction<V> valueBytes) {
+        this.clock = clock;
+        this.keyBytes = keyBytes;
+        this.valueBytes = valueBytes;
+    }
+
+    public V get(K key, Lookup<V> lookup) throws RequestException {
+        Seen<V> last = fresh(key);
+        return last != null
+                ? last.value()
+                : flights.share(key, () -> renew(key, lookup)).value();
+    }
+
+    private @Nullable Seen<V> fresh(K key) {
+        Seen<V> last = seen.get(key);
+        // A negative age means that the clock was set back, and then the true age is unknown.
+        long age = last == null ? -1 : clock.millis() - last.askedMillis();
+        return age >= 0 && age < MAX_AGE_MILLIS ? last : null;
+    }
+
+    private Seen<V> renew(K key, Lookup<V> lookup) throws RequestException {
+        Seen<V> meanwhile = fresh(key);
+        if (meanwhile != null) {
+            return meanwhile;
+        }
+        long now = clock.millis();
+        Seen<V> found = new Seen<>(lookup.run(), now);
+        if (bytes.addAndGet((long) keyBytes.applyAsInt(key) + valueBytes.applyAsInt(found.value())) > MAX_BYTES) {
+            bytes.set(0);
+            seen.clear();
+        }
+        seen.put(key, found);
+        return found;
+    }
+
+    void forget(K key) {
+        seen.remove(key);
+    }
+
+    void forgetAll(Predicate<K> which) {
+        seen.keySet().removeIf(which);
+    }
+}

@@ -1,0 +1,18 @@
+package io.coffer.gateway.feature.delivery.link;
+
+/**
+ * A link that was made through the admin API. It is valid for as long as its bucket lists it, so it needs no signature.
+ *
+ * @param passwordHash empty if it has no password
+ * @param maker the ARN of who made it
+ */
+public record ListedLink(String id, String secret, Pass pass, String passwordHash, long createdMillis, String maker) {
+    public String token() {
+        return 'l' + id + '-' + secret;
+    }
+
+    @Override
+    public String toString() {
+        return "link " + id;
+    }
+}

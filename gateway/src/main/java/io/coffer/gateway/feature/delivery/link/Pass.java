@@ -1,0 +1,22 @@
+package io.coffer.gateway.feature.delivery.link;
+
+/**
+ * What a link allows.
+ *
+ * @param path a key, or the prefix of a folder, which is empty or ends with a slash
+ * @param address the visitor's address or range; empty for any
+ * @param shared whether caches that serve many people may keep the answers
+ * @param managedKeys whether objects under SSE-KMS are covered; they are if the link's maker could decrypt them
+ */
+public record Pass(
+        String path, boolean folder, long expiresMillis, String address, boolean shared, boolean managedKeys) {
+    public Pass {
+        if (folder && !path.isEmpty() && !path.endsWith("/")) {
+            throw new IllegalArgumentException("a folder's prefix ends with a slash");
+        }
+    }
+
+    public boolean covers(String key) {
+        return folder ? key.startsWith(path) : key.equals(path);
+    }
+}

@@ -1,0 +1,27 @@
+package io.coffer.gateway.feature.domain;
+
+/** A change of a domain that is refused. Carries no stack trace. */
+public final class DomainException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private final Reason reason;
+
+    /** Why it is refused. */
+    public enum Reason {
+        INVALID,
+        INVALID_CERTIFICATE,
+        NO_SUCH_DOMAIN,
+        TAKEN,
+        TOO_MANY,
+        UPGRADE_UNFINISHED
+    }
+
+    DomainException(Reason reason, String message) {
+        super(message, null, false, false);
+        this.reason = reason;
+    }
+
+    public Reason reason() {
+        return reason;
+    }
+}

@@ -1,0 +1,141 @@
+package io.coffer.gateway.feature.domain;
+
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.host.HostMatch;
+import io.coffer.gateway.core.host.HostNames;
+import io.coffer.gateway.core.host.Hosts;
+import io.coffer.gateway.core.http.HostCertificate;
+import io.coffer.gateway.core.http.TlsIdentity;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The domains that are in force in this gateway. Requests and handshakes only read memory; a thread looks for changes each second, and what
+ * was seen last stays in force while the metadata don't answer. A domain that the configuration claims for the store is left out, with its
+ * certificate. Thread-safe.
+ */
+public final class DomainWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(DomainWatch.class);
+
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private final DomainDocuments documents;
+    private final Hosts configured;
+    private final ReentrantLock looking = new ReentrantLock();
+    private final AtomicLong certificateChanges = new AtomicLong();
+
+    private volatile Map<String, HostMatch> hosts = Map.of();
+    private volatile Map<String, Opened> certificates = Map.of();
+
+    /** Of the list that was last taken over completely. Guarded by the lock. */
+    private long revision;
+
+    /** The store's own names at that time. Guarded by the lock. */
+    private @Nullable HostNames reserved;
+
+    private record Opened(long revision, TlsIdentity identity) {}
+
+    DomainWatch(DomainDocuments documents, Hosts configured) {
+        this.documents = documents;
+        this.configured = configured;
+    }
+
+    /** Looks now, so that no domain is taken for a host of S3 after a start, and then again and again until it is closed. */
+    public AutoCloseable start() {
+        look();
+        Thread thread = Thread.ofVirtual().name("domain-watch").start(() -> {
+            try {
+                while (true) {
+                    Thread.sleep(INTERVAL);
+                    look();
+                }
+            } catch (InterruptedException e) {
+                // It was closed.
+            }
+        });
+        return thread::interrupt;
+    }
+
+    /** What each domain stands for, by its name. */
+    public Map<String, HostMatch> hosts() {
+        return hosts;
+    }
+
+    /** Each is shown for its domain alone, whatever other names it has. */
+    public List<HostCertificate> certificates() {
+        return certificates.entrySet().stream()
+                .map(entry ->
+                        new HostCertificate("domain " + entry.getKey(), entry.getKey(), entry.getValue().identity))
+                .toList();
+    }
+
+    /** Rises whenever {@link #certificates} have changed. */
+    public long certificateChanges() {
+        return certificateChanges.get();
+    }
+
+    /** Takes over what is stored now, the switches that describe host names too. What fails is tried again at the next look. */
+    void look() {
+        looking.lock();
+        try {
+            HostNames names = configured.refreshed();
+            DocumentReply stored = documents.list();
+            if (stored.revision() != revision || !names.equals(reserved)) {
+                List<Domain> domains = DomainCodec.decode(stored.value()).values().stream()
+                        .filter(domain -> isFree(domain, names))
+                        .toList();
+                hosts = domains.stream().collect(Collectors.toUnmodifiableMap(Domain::name, Domain::match));
+                openCertificates(domains);
+                revision = stored.revision();
+                reserved = names;
+            }
+        } catch (RefusedException | RequestException e) {
+            LOG.debug("can't look at the domains: {}", e.getMessage());
+        } catch (RuntimeException e) {
+            LOG.error("can't take over the domains", e);
+        } finally {
+            looking.unlock();
+        }
+    }
+
+    private static boolean isFree(Domain domain, HostNames names) {
+        boolean free = names.find(domain.name()) == null;
+        if (!free) {
+            LOG.warn("the domain {} is not served: the configuration makes it a host name of the store", domain.name());
+        }
+        return free;
+    }
+
+    private void openCertificates(List<Domain> domains) throws RefusedException, RequestException {
+        Map<String, Opened> opened = new HashMap<>();
+        for (Domain domain : domains) {
+            Opened known = certificates.get(domain.name());
+            if (known != null && known.revision == domain.certificateRevision()) {
+                opened.put(domain.name(), known);
+            } else if (domain.hasCertificate()) {
+                try {
+                    opened.put(
+                            domain.name(),
+                            new Opened(domain.certificateRevision(), documents.certificate(domain.name())));
+                } catch (GeneralSecurityException e) {
+                    LOG.warn("the certificate of the domain {} can't be opened: {}", domain.name(), e.getMessage());
+                }
+            }
+        }
+        if (!opened.equals(certificates)) {
+            certificates = Map.copyOf(opened);
+            certificateChanges.incrementAndGet();
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.coffer.gateway.feature.plan;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.FailureDomain;
+import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.GroupSize;
+import io.coffer.common.cluster.MetadataGroup;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.placement.VolumePlan;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Where the volumes and the metadata of a policy are, or would be once it is in use: those that exist, and those that the planner of the
+ * metaservers would add. Nodes that are only down count as up. Used by one thread.
+ */
+final class Layout {
+    /** Enough volumes to show how a large cluster would be used, and few enough to be planned while a request waits. */
+    private static final int PLANNED_VOLUMES = 128;
+
+    private final ClusterMap map;
+    private final FailureDomains domains;
+    private final Map<VolumeKind, List<Volume>> volumes = new HashMap<>();
+    private final List<List<Node>> groups;
+
+    Layout(ClusterMap now, ProtectionPolicy policy, String configured) {
+        Map<String, ProtectionPolicy> policies = new HashMap<>(now.policies());
+        policies.put(policy.name(), policy);
+        this.map = ClusterMap.of(
+                        now.revision(),
+                        now.nodes().values().stream()
+                                .map(node -> node.state() == Node.State.DOWN ? node.withState(Node.State.UP) : node)
+                                .toList(),
+                        List.copyOf(now.disks().values()),
+                        List.copyOf(now.volumes().values()),
+                        List.copyOf(now.groups().values()))
+                .withPolicies(List.copyOf(policies.values()));
+        this.domains = new FailureDomains(map).within(policy.sites());
+        int size = GroupSize.wanted(map, List.of(configured));
+        this.groups =
+                map.groups().values().stream().map(group -> grown(group, size)).toList();
+    }
+
+    private List<Node> grown(MetadataGroup group, int size) {
+        List<Node> members = new ArrayList<>(group.members().stream()
+                .map(map.nodes()::get)
+                .filter(Objects::nonNull)
+                .toList());
+        while (members.size() < size) {
+            Optional<Node> next = metaservers()
+                    .filter(node -> !members.contains(node) && !node.draining())
+                    .min(FailureDomains.farthestFrom(members));
+            if (next.isEmpty()) {
+                break;
+            }
+            members.add(next.get());
+        }
+        return members;
+    }
+
+    private Stream<Node> metaservers() {
+        return map.nodes().values().stream()
+                .filter(node -> node.role() == Node.Role.METASERVER && node.state() != Node.State.LOST);
+    }
+
+    FailureDomains domains() {
+        return domains;
+    }
+
+    /** Whether it is a store of one process, in which every directory has a copy of the metadata. */
+    boolean isOneProcess() {
+        return map.nodes().values().stream().noneMatch(node -> node.role() == Node.Role.METASERVER);
+    }
+
+    /** The members of the smallest metadata group, or the copies of the metadata in a store of one process. */
+    int metadataMembers() {
+        return isOneProcess()
+                ? domains.serving().size()
+                : groups.stream().mapToInt(List::size).min().orElse(0);
+    }
+
+    List<Volume> volumes(VolumeKind kind) {
+        return volumes.computeIfAbsent(
+                kind,
+                _ -> Stream.concat(
+                                map.volumes().values().stream()
+                                        .filter(volume -> VolumeKind.of(volume).equals(kind)),
+                                VolumePlan.missing(map, kind, PLANNED_VOLUMES).stream())
+                        .toList());
+    }
+
+    /**
+     * The volumes of a kind, each of which needs so many members. A volume that lacks a member for good is judged by where its members were,
+     * as the plan is about the cluster when it is whole.
+     */
+    List<Quorum> quorums(VolumeKind kind, FailureDomain level, int needed) {
+        return volumes(kind).stream()
+                .map(volume -> Quorum.of(
+                        volume.members().stream()
+                                .map(member -> domains.domain(level, member.disk()))
+                                .toList(),
+                        needed))
+                .toList();
+    }
+
+    /** The metadata groups, each of which needs a majority. A metaserver counts as one disk. */
+    List<Quorum> metadata(FailureDomain level) {
+        if (isOneProcess()) {
+            return List.of(Quorum.of(
+                    domains.serving().stream()
+                            .map(disk -> domains.domain(level, disk.id()))
+                            .toList(),
+                    1));
+        }
+        return groups.stream()
+                .map(group -> Quorum.of(
+                        group.stream()
+                                .map(node -> FailureDomains.name(level, node))
+                                .toList(),
+                        group.size() / 2 + 1))
+                .toList();
+    }
+}

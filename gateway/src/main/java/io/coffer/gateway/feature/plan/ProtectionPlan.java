@@ -1,0 +1,115 @@
+package io.coffer.gateway.feature.plan;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.FailureDomain;
+import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.GroupSize;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Spread;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.gateway.store.placement.UsableSpace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a protection policy gives in a cluster that is whole.
+ *
+ * @param lacks what the cluster is too small for
+ * @param outlook empty if it lacks anything
+ */
+public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
+    /**
+     * @param rule how the members of a volume of large objects are spread
+     * @param diskBytes of all disks that serve
+     * @param metadataMembers of the smallest metadata group once it has grown; in a store of one process, the copies of the metadata
+     * @param rebuildSeconds for a full disk
+     * @param annualLoss the modelled probability that one object is lost within a year
+     * @param leastDurable the part that decides that probability
+     * @param notes what an operator should know besides, in sentences
+     */
+    public record Outlook(
+            String rule,
+            long diskBytes,
+            UsableSpace space,
+            int metadataMembers,
+            List<Losses> losses,
+            long rebuildSeconds,
+            double annualLoss,
+            String leastDurable,
+            List<String> notes) {}
+
+    /** @param configured the name of the policy that the store is configured with */
+    public static ProtectionPlan of(ClusterMap map, ProtectionPolicy policy, String configured) {
+        Layout layout = new Layout(map, policy, configured);
+        FailureDomains domains = layout.domains();
+        List<String> lacks = policy.kinds().stream()
+                .flatMap(kind -> domains.lacks(kind).stream())
+                .toList();
+        if (!lacks.isEmpty()) {
+            return new ProtectionPlan(lacks, Optional.empty());
+        }
+        VolumeKind large = policy.kindFor(Long.MAX_VALUE);
+        List<Losses> losses = Stream.of(FailureDomain.DISK, FailureDomain.HOST, FailureDomain.RACK, FailureDomain.SITE)
+                .map(level -> Losses.of(layout, policy, level))
+                .toList();
+        Durability durability =
+                Durability.of(layout, policy, Losses.rebuilds(domains, large, FailureDomain.DISK, 1) > 0);
+        Spread spread = domains.spread(large);
+        return new ProtectionPlan(
+                lacks,
+                Optional.of(new Outlook(
+                        "at most %d of the %d members of a volume in one %s%s"
+                                .formatted(
+                                        spread.most(),
+                                        large.scheme().width(),
+                                        spread.level(),
+                                        policy.sites().isAny()
+                                                ? ""
+                                                : ", all in " + policy.sites().inWords()),
+                        domains.serving().stream().mapToLong(Disk::totalBytes).sum(),
+                        UsableSpace.of(domains, large),
+                        layout.metadataMembers(),
+                        losses,
+                        durability.rebuild().toSeconds(),
+                        durability.annualLoss(),
+                        durability.weakest(),
+                        notes(layout, large.scheme(), losses))));
+    }
+
+    private static List<String> notes(Layout layout, ProtectionScheme large, List<Losses> losses) {
+        List<String> notes = new ArrayList<>();
+        if (large.writeQuorum() < large.width()) {
+            notes.add(
+                    "A write counts when %d of its %d %s are durable. Until the rest is made good, it bears %s in place of %d."
+                            .formatted(
+                                    large.writeQuorum(),
+                                    large.width(),
+                                    large instanceof ProtectionScheme.ErasureCoded ? "chunks" : "copies",
+                                    count(large.writeQuorum() - large.readQuorum(), "lost disk"),
+                                    large.losses()));
+        }
+        for (Losses level : losses) {
+            if (level.rebuilds() < level.reads()) {
+                notes.add(
+                        "The loss of %s may leave no place to rebuild: redundancy stays reduced until the hardware is replaced."
+                                .formatted(count(level.rebuilds() + 1, level.domain())));
+            }
+        }
+        int needed = large.losses() >= 2 ? GroupSize.FOR_TWO_LOSSES : large.losses() == 1 ? GroupSize.FOR_ONE_LOSS : 1;
+        if (!layout.isOneProcess() && layout.metadataMembers() < needed) {
+            notes.add(
+                    "The metadata bear fewer losses than the data: with %d metaservers the groups would grow to %d members."
+                            .formatted(needed, needed));
+        }
+        notes.add(Durability.ASSUMPTIONS);
+        return notes;
+    }
+
+    private static String count(int count, String thing) {
+        return count + " " + thing + (count == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,27 @@
+package io.coffer.gateway.feature.verify;
+
+import io.coffer.common.time.Ticker;
+
+/** What is left of one page's budget. Every page takes at least one step, so a verification always advances. Used by one thread. */
+final class Allowance {
+    private final Ticker ticker;
+    private final Verifier.Budget budget;
+    private final long startNanos;
+    private int steps;
+
+    Allowance(Ticker ticker, Verifier.Budget budget) {
+        this.ticker = ticker;
+        this.budget = budget;
+        this.startNanos = ticker.nanos();
+    }
+
+    /** Notes that the cursor has moved. */
+    void step() {
+        steps++;
+    }
+
+    boolean isSpent() {
+        return steps >= budget.steps()
+                || (steps > 0 && ticker.nanos() - startNanos >= budget.time().toNanos());
+    }
+}

@@ -1,0 +1,125 @@
+package io.coffer.gateway.feature.verify;
+
+import io.coffer.common.chunk.ChunkAddress;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Comes to a verdict on extents, during one page. Used by one thread. */
+final class ExtentCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(ExtentCheck.class);
+
+    /** How often an extent is read if its volume's members change each time. */
+    private static final int ATTEMPTS = 3;
+
+    private final Lookups lookups;
+    private final Disks disks;
+    private final ProvenExtents proven;
+    private final Cursor cursor;
+    private final Report report;
+
+    /** The volumes that were found to be newer than the map. */
+    private final Map<VolumeId, Volume> newer = new HashMap<>();
+
+    ExtentCheck(Lookups lookups, Disks disks, ProvenExtents proven, Cursor cursor, Report report) {
+        this.lookups = lookups;
+        this.disks = disks;
+        this.proven = proven;
+        this.cursor = cursor;
+        this.report = report;
+    }
+
+    ExtentHealth check(ExtentSlice slice) throws RequestException {
+        ExtentHealth health = proven.find(cursor.run(), slice.extent());
+        if (health == null) {
+            health = prove(slice);
+            List<GroupId> ownerFirst = Stream.concat(Stream.of(slice.owner()), disks.map().bucketGroups().stream())
+                    .distinct()
+                    .toList();
+            if (!lookups.uncounted(List.of(slice.extent()), ownerFirst).isEmpty()) {
+                health = health.contradicted("no bucket group counts the extent, so its chunks pass for orphans");
+            }
+            proven.keep(cursor.run(), slice.extent(), health);
+        }
+        return health;
+    }
+
+    /** Chunks that seem to be missing may have moved, so only a verdict by the volume's current members stands. */
+    private ExtentHealth prove(ExtentSlice slice) throws RequestException {
+        for (int attempt = 1; ; attempt++) {
+            Volume volume = volume(slice.volume());
+            ExtentHealth health = volume == null
+                    ? withoutVolume(slice)
+                    : new ExtentProof(disks, volume, slice, cursor.scope().quick()).run(report);
+            if (health.verdict() == Verdict.WHOLE) {
+                return health;
+            }
+            Optional<Volume> now = lookups.volume(slice.volume());
+            if (now.isEmpty() || now.get().equals(volume)) {
+                return health;
+            }
+            if (attempt == ATTEMPTS) {
+                throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+            }
+            newer.put(slice.volume(), now.get());
+        }
+    }
+
+    private @Nullable Volume volume(VolumeId id) {
+        return newer.getOrDefault(id, disks.map().volumes().get(id));
+    }
+
+    private static ExtentHealth withoutVolume(ExtentSlice slice) {
+        return new ExtentHealth(
+                Verdict.LOST,
+                slice.extent().toString(),
+                Long.toString(slice.volume().value()),
+                "",
+                -1,
+                false,
+                "the cluster has no such volume",
+                List.of());
+    }
+
+    /** Tells members which chunks they lack. A disk has already queued the chunks that it found damaged. */
+    void reportMissing(ExtentSlice slice, ExtentHealth health) {
+        Volume volume = volume(slice.volume());
+        if (volume == null) {
+            return;
+        }
+        for (ChunkFault fault : health.chunks()) {
+            Member member = volume.members().get(fault.index());
+            if (fault.state() == ChunkFault.State.MISSING
+                    && fault.diskId().equals(member.disk().toString())) {
+                tell(
+                        member,
+                        new ChunkAddress(member.disk(), volume.id(), volume.epoch(), slice.extent(), fault.index()));
+            }
+        }
+    }
+
+    private void tell(Member member, ChunkAddress chunk) {
+        try {
+            disks.ask(member.place(), store -> {
+                        store.reportMissing(chunk);
+                        return chunk;
+                    })
+                    .await();
+        } catch (ChunkException e) {
+            LOG.debug("disk {} isn't told what it lacks: {}", chunk.disk(), e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.coffer.gateway.feature.verify;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The verdict on one extent, with its reasons.
+ *
+ * @param spare how many more chunks may be lost; negative if that many are lacking to read it
+ * @param mayReturn whether a lost extent could be read if the disks that gave no answer still have their chunks
+ * @param problem what is wrong apart from single chunks; empty if nothing is
+ */
+public record ExtentHealth(
+        Verdict verdict,
+        String extentId,
+        String volumeId,
+        String scheme,
+        int spare,
+        boolean mayReturn,
+        String problem,
+        List<ChunkFault> chunks) {
+    private static final Comparator<ExtentHealth> BEST_FIRST = Comparator.comparing(ExtentHealth::verdict)
+            .thenComparing(ExtentHealth::mayReturn, Comparator.reverseOrder())
+            .thenComparing(ExtentHealth::spare, Comparator.reverseOrder());
+
+    public ExtentHealth {
+        Objects.requireNonNull(verdict);
+        Objects.requireNonNull(extentId);
+        chunks = List.copyOf(chunks);
+    }
+
+    boolean worseThan(ExtentHealth other) {
+        return BEST_FIRST.compare(this, other) > 0;
+    }
+
+    /** The same extent with a contradiction. One that is lost stays lost. */
+    ExtentHealth contradicted(String how) {
+        return verdict == Verdict.LOST
+                ? this
+                : new ExtentHealth(Verdict.INCONSISTENT, extentId, volumeId, scheme, spare, false, how, chunks);
+    }
+}

@@ -1,0 +1,95 @@
+package io.coffer.gateway.feature.verify;
+
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.UploadId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.metadata.upload.UploadQuery;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Refusals;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** What a verification asks the metadata about bytes: where they are, and whether anything names them. Thread-safe. */
+final class Lookups {
+    private final MetadataService metadata;
+
+    Lookups(MetadataService metadata) {
+        this.metadata = metadata;
+    }
+
+    /** The runs of a subject as they are now, or the first of them. Empty if it is gone or ends before {@code offset}. */
+    List<DataRun> runs(Bucket bucket, Subject subject, long offset, long length) throws RequestException {
+        String key = subject.key();
+        UploadId upload = subject.upload();
+        try {
+            if (upload != null) {
+                return metadata.ask(
+                                bucket,
+                                key,
+                                at -> new UploadQuery.ReadPartRuns(at, key, upload, subject.part(), offset, length))
+                        .runs();
+            }
+            // An append replaces the null version with one that has the same bytes and more, which is followed.
+            VersionSelector version = subject.nullVersion()
+                    ? VersionSelector.NULL
+                    : new VersionSelector.Exact(Objects.requireNonNull(subject.version()));
+            Window window = new Window.Range(offset, length);
+            return metadata.ask(bucket, key, at -> new ObjectQuery.GetObject(at, key, version, window))
+                    .runs();
+        } catch (RefusedException e) {
+            return switch (e.refusal()) {
+                case NO_SUCH_KEY, NO_SUCH_VERSION, NO_SUCH_UPLOAD, NO_SUCH_PART -> List.of();
+                default -> throw Refusals.toS3(e);
+            };
+        }
+    }
+
+    /** Whether the subject's byte at {@code offset} still lies in that extent. */
+    boolean isIn(Bucket bucket, Subject subject, long offset, String extentId) throws RequestException {
+        return runs(bucket, subject, offset, 1).stream()
+                .anyMatch(run -> run instanceof DataRun.ExtentRun(ExtentSlice slice)
+                        && slice.extent().toString().equals(extentId));
+    }
+
+    /** A volume as it is now, which a map may not know yet. */
+    Optional<Volume> volume(VolumeId id) throws RequestException {
+        try {
+            return Optional.of(
+                    metadata.ask(new ClusterQuery.GetMemberMarks(id, 0)).volume());
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_VOLUME) {
+                return Optional.empty();
+            }
+            throw Refusals.toS3(e);
+        }
+    }
+
+    /** Those of the extents that none of the groups counts. A group is only asked about what the ones before it do not know. */
+    Set<ExtentId> uncounted(List<ExtentId> extents, List<GroupId> groups) throws RequestException {
+        List<ExtentId> left = extents;
+        try {
+            for (int i = 0; i < groups.size() && !left.isEmpty(); i++) {
+                left = metadata.ask(groups.get(i), new ReclaimQuery.FindUnreferenced(left))
+                        .extents();
+            }
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+        return Set.copyOf(left);
+    }
+}

@@ -1,0 +1,35 @@
+package io.coffer.gateway.feature.verify;
+
+import io.coffer.common.id.ExtentId;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest verdicts of the verifications that this gateway serves, so that an extent that many objects share is read once. It is only a
+ * cache: what it has forgotten is read again. Thread-safe.
+ */
+final class ProvenExtents {
+    /** An entry takes some 400 bytes. */
+    private static final int MAX_ENTRIES = 20_000;
+
+    private record Key(long run, ExtentId extent) {}
+
+    /** The entry that was used longest ago comes first. */
+    private final SequencedMap<Key, ExtentHealth> verdicts = new LinkedHashMap<>(16, 0.75f, true);
+
+    synchronized @Nullable ExtentHealth find(long run, ExtentId extent) {
+        return verdicts.get(new Key(run, extent));
+    }
+
+    synchronized void keep(long run, ExtentId extent, ExtentHealth health) {
+        verdicts.put(new Key(run, extent), health);
+        if (verdicts.size() > MAX_ENTRIES) {
+            verdicts.pollFirstEntry();
+        }
+    }
+
+    synchronized void forget(long run) {
+        verdicts.keySet().removeIf(key -> key.run() == run);
+    }
+}

@@ -1,0 +1,128 @@
+package io.coffer.gateway.feature.verify;
+
+import io.coffer.common.chunk.ChunkStores;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.time.Ticker;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.verify.Cursor.InBucket;
+import io.coffer.gateway.feature.verify.Cursor.OnDisk;
+import io.coffer.gateway.store.metadata.ClusterMapCache;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Refusals;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Proves metadata and data against each other, one page for each call: first the buckets against the disks, then, if everything is verified,
+ * the disks against the buckets. It deletes and changes nothing, so a page can be repeated. Thread-safe; a page runs on its caller's thread.
+ */
+public final class Verifier {
+    /** Pages at a time. Each holds a cell of every member of one volume, which is at most 8 MiB. */
+    private static final int MAX_PAGES = 4;
+
+    private final MetadataService metadata;
+    private final ClusterMapCache maps;
+    private final ChunkStores stores;
+    private final Ticker ticker;
+    private final RandomGenerator random;
+    private final Budget budget;
+    private final Lookups lookups;
+    private final ProvenExtents proven = new ProvenExtents();
+    private final Semaphore pages = new Semaphore(MAX_PAGES);
+
+    /**
+     * When a page ends. The extent that is being read is finished first.
+     *
+     * @param steps runs, verdicts and lists of chunks together; it bounds the size of a page's report
+     */
+    public record Budget(Duration time, int steps) {
+        public static final Budget DEFAULT = new Budget(Duration.ofSeconds(2), 2000);
+    }
+
+    /** What a page has found, and where the next one begins; null after the last. */
+    public record Page(Report report, @Nullable Cursor next) {}
+
+    public Verifier(
+            MetadataService metadata,
+            ClusterMapCache maps,
+            ChunkStores stores,
+            Ticker ticker,
+            RandomGenerator random,
+            Budget budget) {
+        this.metadata = metadata;
+        this.maps = maps;
+        this.stores = stores;
+        this.ticker = ticker;
+        this.random = random;
+        this.budget = budget;
+        this.lookups = new Lookups(metadata);
+    }
+
+    /** Where a verification begins. NoSuchBucket if the scope names none. */
+    public Cursor begin(Scope scope) throws RequestException {
+        // The empty name stands for the place before the first bucket.
+        String bucket =
+                scope.everything() ? "" : metadata.bucket(scope.bucket()).qualifiedName();
+        return new Cursor(random.nextLong(), scope, InBucket.start(bucket), null);
+    }
+
+    /** SlowDown if too many pages are under way, and ServiceUnavailable if the metadata do not answer. */
+    public Page page(Cursor cursor) throws RequestException {
+        if (!pages.tryAcquire()) {
+            throw new RequestException(RequestError.SLOW_DOWN);
+        }
+        try {
+            Page page = walk(cursor);
+            if (page.next() == null) {
+                proven.forget(cursor.run());
+            }
+            return page;
+        } finally {
+            pages.release();
+        }
+    }
+
+    private Page walk(Cursor cursor) throws RequestException {
+        Scope scope = cursor.scope();
+        Report report = new Report();
+        Disks disks = new Disks(stores, maps.refresh());
+        Allowance allowance = new Allowance(ticker, budget);
+        ExtentCheck extents = new ExtentCheck(lookups, disks, proven, cursor, report);
+        SubjectCheck subjects = new SubjectCheck(lookups, extents, allowance, report);
+        BucketWalk bucketWalk = new BucketWalk(metadata, scope.prefix(), subjects, allowance, report);
+        DiskWalk diskWalk = new DiskWalk(lookups, disks, metadata.births().millis(), report);
+
+        InBucket inBucket = cursor.inBucket();
+        OnDisk onDisk = cursor.onDisk();
+        while (inBucket != null && !allowance.isSpent()) {
+            String name = inBucket.name();
+            inBucket = name.isEmpty() ? null : bucketWalk.walk(inBucket);
+            if (inBucket == null && scope.everything()) {
+                inBucket = bucketAfter(name);
+                onDisk = inBucket == null ? diskWalk.diskAfter(null) : null;
+            }
+        }
+        while (onDisk != null && !allowance.isSpent()) {
+            onDisk = diskWalk.step(onDisk);
+            allowance.step();
+        }
+        boolean done = inBucket == null && onDisk == null;
+        return new Page(report, done ? null : new Cursor(cursor.run(), scope, inBucket, onDisk));
+    }
+
+    private @Nullable InBucket bucketAfter(String name) throws RequestException {
+        try {
+            List<Bucket> next = metadata.ask(new BucketQuery.ListBuckets(null, "", name, "", 1))
+                    .buckets();
+            return next.isEmpty() ? null : InBucket.start(next.getFirst().qualifiedName());
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+}

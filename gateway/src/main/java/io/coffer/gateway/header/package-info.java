@@ -1,5 +1,0 @@
-/** What the headers of S3 requests and answers say, as values. */
-@NullMarked
-package io.coffer.gateway.header;
-
-import org.jspecify.annotations.NullMarked;

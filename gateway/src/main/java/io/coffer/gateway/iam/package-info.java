@@ -1,5 +1,0 @@
-/** The actions of Amazon's IAM: each reads its parameters, asks for permission, calls the identity services and renders their answer. */
-@NullMarked
-package io.coffer.gateway.iam;
-
-import org.jspecify.annotations.NullMarked;

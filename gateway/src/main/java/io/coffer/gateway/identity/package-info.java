@@ -1,9 +1,0 @@
-/**
- * The services through which every protocol manages tenants, accounts, users, groups, roles, policies, keys, passwords and sessions.
- *
- * <p>May use: Bouncy Castle.
- */
-@NullMarked
-package io.coffer.gateway.identity;
-
-import org.jspecify.annotations.NullMarked;

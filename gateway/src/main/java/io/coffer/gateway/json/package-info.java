@@ -1,9 +1,0 @@
-/**
- * JSON as clients write it, read without leniency.
- *
- * <p>May use: Jackson.
- */
-@NullMarked
-package io.coffer.gateway.json;
-
-import org.jspecify.annotations.NullMarked;

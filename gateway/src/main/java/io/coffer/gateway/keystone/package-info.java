@@ -1,9 +1,0 @@
-/**
- * The part of OpenStack Keystone's API with which users get a token for their password, and access keys for that token.
- *
- * <p>May use: Jackson.
- */
-@NullMarked
-package io.coffer.gateway.keystone;
-
-import org.jspecify.annotations.NullMarked;

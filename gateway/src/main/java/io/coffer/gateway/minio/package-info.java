@@ -1,9 +1,0 @@
-/**
- * The health routes and the admin protocol of MinIO, with which its tools manage users, groups, policies and keys.
- *
- * <p>May use: Jackson, Bouncy Castle.
- */
-@NullMarked
-package io.coffer.gateway.minio;
-
-import org.jspecify.annotations.NullMarked;

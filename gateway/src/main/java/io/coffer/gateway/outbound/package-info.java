@@ -1,9 +1,0 @@
-/**
- * Connections to identity providers and webhooks, kept out of the networks that are forbidden to them.
- *
- * <p>May use: java.nio.file.
- */
-@NullMarked
-package io.coffer.gateway.outbound;
-
-import org.jspecify.annotations.NullMarked;

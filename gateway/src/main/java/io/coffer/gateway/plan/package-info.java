@@ -1,5 +1,0 @@
-/** What a protection policy would give in a cluster: a pure function of the cluster map. */
-@NullMarked
-package io.coffer.gateway.plan;
-
-import org.jspecify.annotations.NullMarked;

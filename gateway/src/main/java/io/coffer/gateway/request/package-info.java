@@ -1,5 +1,0 @@
-/** What authentication, authorisation and the operations know of a request: who sent it, what it is about, and its parameters. */
-@NullMarked
-package io.coffer.gateway.request;
-
-import org.jspecify.annotations.NullMarked;

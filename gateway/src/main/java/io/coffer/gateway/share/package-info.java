@@ -1,5 +1,0 @@
-/** Divides a gateway's processor time and heap among tenants, accounts and addresses, so that none takes the share of another. */
-@NullMarked
-package io.coffer.gateway.share;
-
-import org.jspecify.annotations.NullMarked;

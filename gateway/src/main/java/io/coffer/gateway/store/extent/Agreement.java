@@ -1,0 +1,87 @@
+package io.coffer.gateway.store.extent;
+
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.erasure.ErasureCode;
+import io.coffer.common.erasure.Striping;
+import java.nio.ByteBuffer;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Compares the cells that the chunks of one extent have at the same offset. Pure, but for a buffer of its own; used by one thread. */
+public final class Agreement {
+    private final ProtectionScheme scheme;
+    private final long extentLength;
+    private ByteBuffer computed = ByteBuffer.allocate(0);
+
+    public Agreement(ProtectionScheme scheme, long extentLength) {
+        this.scheme = scheme;
+        this.extentLength = extentLength;
+    }
+
+    /** The length of each of the extent's chunks. */
+    public long chunkLength() {
+        return switch (scheme) {
+            case ProtectionScheme.Replicated _ -> extentLength;
+            case ProtectionScheme.ErasureCoded code -> new Striping(extentLength, code.data()).chunkLength();
+        };
+    }
+
+    /**
+     * Whether all cells beyond a read quorum are what the quorum says that they should be.
+     *
+     * @param cells those that could be read, by the index of their chunk
+     */
+    public boolean holds(SortedMap<Integer, ByteBuffer> cells) {
+        int quorum = scheme.readQuorum();
+        if (cells.size() <= quorum) {
+            return true;
+        }
+        int[] sources = cells.keySet().stream().limit(quorum).mapToInt(i -> i).toArray();
+        ByteBuffer[] known = cells.values().stream().limit(quorum).toArray(ByteBuffer[]::new);
+        return cells.entrySet().stream()
+                .skip(quorum)
+                .allMatch(cell -> cell.getValue().equals(expected(sources, known, cell.getKey())));
+    }
+
+    private ByteBuffer expected(int[] sources, ByteBuffer[] known, int index) {
+        if (!(scheme instanceof ProtectionScheme.ErasureCoded code)) {
+            return known[0];
+        }
+        if (computed.capacity() < known[0].remaining()) {
+            computed = ByteBuffer.allocate(known[0].remaining());
+        }
+        ErasureCode.of(code).rebuild(sources, known, index, computed.clear().limit(known[0].remaining()));
+        return computed;
+    }
+
+    /** Among cells that disagree, the one without which the others agree. It takes two cells more than a quorum to tell. */
+    public OptionalInt outlier(SortedMap<Integer, ByteBuffer> cells) {
+        if (cells.size() >= scheme.readQuorum() + 2) {
+            for (int suspect : cells.keySet()) {
+                SortedMap<Integer, ByteBuffer> others = new TreeMap<>(cells);
+                others.remove(suspect);
+                if (holds(others)) {
+                    return OptionalInt.of(suspect);
+                }
+            }
+        }
+        return OptionalInt.empty();
+    }
+
+    /** Whether the padding of a coded extent is zeros, as far as it lies in these cells, which begin at {@code offset} of their chunks. */
+    public boolean isPaddedWithZeros(SortedMap<Integer, ByteBuffer> cells, long offset) {
+        if (scheme instanceof ProtectionScheme.ErasureCoded code) {
+            Striping striping = new Striping(extentLength, code.data());
+            for (int i = 0; i < striping.padding(); i++) {
+                Striping.Place place = striping.locate(extentLength + i);
+                ByteBuffer cell = cells.get(place.index());
+                long inCell = place.chunkOffset() - offset;
+                if (cell != null && inCell >= 0 && inCell < cell.limit() && cell.get((int) inCell) != 0) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+}

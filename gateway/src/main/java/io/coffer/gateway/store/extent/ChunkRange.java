@@ -1,0 +1,18 @@
+package io.coffer.gateway.store.extent;
+
+import io.coffer.common.chunk.ChunkAddress;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.ExtentId;
+import io.coffer.gateway.store.placement.ReadOrder;
+
+/** Bytes of an extent, or of its chunks, that are to be read. For whole copies the two are the same. */
+record ChunkRange(Volume volume, ExtentId extent, long position, int length) {
+    ChunkAddress chunk(ReadOrder.Copy copy) {
+        return new ChunkAddress(copy.place().disk(), volume.id(), volume.epoch(), extent, copy.index());
+    }
+
+    /** Other bytes of the same extent. */
+    ChunkRange part(long otherPosition, int otherLength) {
+        return new ChunkRange(volume, extent, otherPosition, otherLength);
+    }
+}

@@ -1,0 +1,108 @@
+package io.coffer.gateway.store.extent;
+
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.ChunkStore;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.io.BuffersExhaustedException;
+import io.coffer.common.io.PooledBuffer;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.placement.ReadOrder;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What the readers of copies and of codes share: reads of single chunks, and what is learnt from those that fail. Thread-safe. */
+final class ChunkReads {
+    private static final Logger LOG = LoggerFactory.getLogger(ChunkReads.class);
+
+    private static final Duration BUFFER_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Longer than any read: the stores have their own limits. */
+    static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
+
+    private final ChunkPlaces places;
+    private final LongAdder failures = new LongAdder();
+
+    ChunkReads(ChunkPlaces places) {
+        this.places = places;
+    }
+
+    /** A race of reads of one range from several places. */
+    CopyRace race(ChunkRange range) {
+        return new CopyRace((copy, into) -> read(range, copy, into));
+    }
+
+    /** Fills the buffer and flips it. */
+    void read(ChunkRange range, ReadOrder.Copy copy, PooledBuffer into) throws ChunkException {
+        into.buffer().clear().limit(range.length());
+        places.store(copy.place()).read(range.chunk(copy), range.position(), into.buffer());
+        into.buffer().flip();
+    }
+
+    /** Fills the target if the place is in another process on this host and has the bytes in the page cache. */
+    boolean readCached(ChunkRange range, ReadOrder.Copy copy, ByteBuffer target) {
+        ChunkStore store =
+                copy.answers() ? places.stores().of(copy.place().node()).orElse(null) : null;
+        return store != null && store.readCached(range.chunk(copy), range.position(), target);
+    }
+
+    /** Notes a failure, and reports a member that should have the chunk and hasn't. */
+    void failed(ChunkRange range, ReadOrder.Copy copy, ChunkException e) {
+        if (Thread.currentThread().isInterrupted()) {
+            return;
+        }
+        failures.increment();
+        places.health().failed(copy.place(), e.error());
+        boolean expected = e.error() == ChunkError.NOT_FOUND && !copy.complete();
+        if (!expected && (e.error() == ChunkError.CORRUPT || e.error() == ChunkError.NOT_FOUND)) {
+            LOG.warn(
+                    "extent {} is {} on disk {}",
+                    range.extent(),
+                    e.error(),
+                    copy.place().disk());
+            Volume volume = range.volume();
+            if (volume.members().size() > 1 || volume.members().getFirst().previous() != null) {
+                places.repairs().report(volume, range.extent(), copy.index());
+            }
+        }
+    }
+
+    /** Notes that a place kept a reader waiting for so long. */
+    void slow(ReadOrder.Copy copy, long nanos) {
+        places.health().slow(copy.place(), Duration.ofNanos(nanos));
+    }
+
+    /** Chunks that could not be read, since the start. */
+    long failures() {
+        return failures.sum();
+    }
+
+    /** A place that can't be asked now may have what another one hasn't. */
+    static ChunkException moreHopeful(@Nullable ChunkException before, ChunkException now) {
+        return before != null && before.error() == ChunkError.UNAVAILABLE ? before : now;
+    }
+
+    static ChunkException timedOut() {
+        return new ChunkException(ChunkError.UNAVAILABLE, "no chunk was read in time");
+    }
+
+    /**
+     * Takes buffers, all of them at once.
+     *
+     * @throws RequestException SlowDown when they don't become free
+     */
+    static List<PooledBuffer> acquire(BufferPool pool, int count) throws RequestException, InterruptedException {
+        try {
+            return pool.acquire(count, BUFFER_TIMEOUT);
+        } catch (BuffersExhaustedException e) {
+            throw new RequestException(RequestError.SLOW_DOWN);
+        }
+    }
+}

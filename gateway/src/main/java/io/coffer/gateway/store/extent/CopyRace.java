@@ -1,0 +1,106 @@
+package io.coffer.gateway.store.extent;
+
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.trace.Work;
+import io.coffer.gateway.store.placement.ReadOrder;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads of one range from several places, each into a buffer of its own: whoever is late gives its buffer back and touches nobody else's.
+ * Places of other processes are read on virtual threads, and those of this process on the caller's. Started, awaited and ended by one thread.
+ */
+final class CopyRace implements AutoCloseable {
+    private final Source source;
+
+    /** Guarded by this, as is the next. */
+    private final Deque<Finish> finished = new ArrayDeque<>();
+
+    private boolean over;
+
+    /** Reads a copy. Fills the buffer and flips it. */
+    @FunctionalInterface
+    interface Source {
+        void read(ReadOrder.Copy copy, PooledBuffer into) throws ChunkException;
+    }
+
+    /**
+     * How one read ended.
+     *
+     * @param buffer with the bytes, unless it failed
+     */
+    record Finish(
+            ReadOrder.Copy copy,
+            PooledBuffer buffer,
+            @Nullable ChunkException failure,
+            long nanos) {}
+
+    CopyRace(Source source) {
+        this.source = source;
+    }
+
+    /** Starts to read a copy; the buffer belongs to the race from here on. */
+    void start(ReadOrder.Copy copy, PooledBuffer buffer) {
+        if (!copy.remote()) {
+            run(copy, buffer);
+            return;
+        }
+        Work work = Work.current();
+        Thread.ofVirtual().name("read of a copy").start(() -> {
+            try (Work.Scope scope = work.enter()) {
+                run(copy, buffer);
+            }
+        });
+    }
+
+    private void run(ReadOrder.Copy copy, PooledBuffer buffer) {
+        long begun = System.nanoTime();
+        ChunkException failure = null;
+        try {
+            source.read(copy, buffer);
+        } catch (ChunkException e) {
+            failure = e;
+        } catch (RuntimeException e) {
+            failure = new ChunkException(ChunkError.UNAVAILABLE, "a read failed with a bug", e);
+        }
+        finish(new Finish(copy, buffer, failure, System.nanoTime() - begun));
+    }
+
+    private synchronized void finish(Finish finish) {
+        if (over) {
+            giveBack(finish);
+        } else {
+            finished.add(finish);
+            notifyAll();
+        }
+    }
+
+    private static void giveBack(Finish finish) {
+        finish.buffer().close();
+    }
+
+    /** The next read that ends, or null if none does in time. Its buffer is the caller's. */
+    synchronized @Nullable Finish await(Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (finished.isEmpty()) {
+            long left = deadline - System.nanoTime();
+            if (left <= 0) {
+                return null;
+            }
+            wait(left / 1_000_000, (int) (left % 1_000_000));
+        }
+        return finished.poll();
+    }
+
+    /** Whatever ends from here on gives its buffer back. */
+    @Override
+    public synchronized void close() {
+        over = true;
+        finished.forEach(CopyRace::giveBack);
+        finished.clear();
+    }
+}

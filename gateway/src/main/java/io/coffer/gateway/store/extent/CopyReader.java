@@ -1,0 +1,124 @@
+package io.coffer.gateway.store.extent;
+
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.io.PooledBuffer;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.Hedging;
+import io.coffer.gateway.store.placement.ReadOrder;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads ranges of replicated extents from whichever copy is whole. Copies of other nodes are hedged: when one takes longer than most reads
+ * did lately, the next is asked too. Thread-safe.
+ */
+final class CopyReader {
+    private final ChunkReads reads;
+    private final ChunkPlaces places;
+    private final BufferPool buffers;
+    private final Hedging hedging = new Hedging();
+
+    CopyReader(ChunkReads reads, ChunkPlaces places, BufferPool buffers) {
+        this.reads = reads;
+        this.places = places;
+        this.buffers = buffers;
+    }
+
+    /** Reads of which another copy was asked because the first was slow, since the start. */
+    long hedges() {
+        return hedging.hedges();
+    }
+
+    /**
+     * A buffer with a range of an extent.
+     *
+     * @param order all places of the volume, the most promising first
+     */
+    PooledBuffer read(ChunkRange range, List<ReadOrder.Copy> order)
+            throws ChunkException, RequestException, InterruptedException {
+        return order.size() > 1 && order.getFirst().remote() ? race(range, order) : oneByOne(range, order);
+    }
+
+    /** Fills the target from a copy in this host's page cache, if there is one. */
+    boolean readCached(ChunkRange range, List<ReadOrder.Copy> order, ByteBuffer target) {
+        for (ReadOrder.Copy copy : order) {
+            if (reads.readCached(range, copy, target)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private PooledBuffer oneByOne(ChunkRange range, List<ReadOrder.Copy> order)
+            throws ChunkException, RequestException, InterruptedException {
+        PooledBuffer buffer = ChunkReads.acquire(buffers, 1).getFirst();
+        boolean filled = false;
+        try {
+            ChunkException last = null;
+            for (ReadOrder.Copy copy : order) {
+                try {
+                    reads.read(range, copy, buffer);
+                    filled = true;
+                    return buffer;
+                } catch (ChunkException e) {
+                    last = ChunkReads.moreHopeful(last, e);
+                    reads.failed(range, copy, e);
+                }
+            }
+            throw last != null ? last : new ChunkException(ChunkError.NOT_FOUND, "a volume without members");
+        } finally {
+            if (!filled) {
+                buffer.close();
+            }
+        }
+    }
+
+    private PooledBuffer race(ChunkRange range, List<ReadOrder.Copy> order)
+            throws ChunkException, RequestException, InterruptedException {
+        try (CopyRace race = reads.race(range)) {
+            int next = 1;
+            int running = 1;
+            race.start(order.getFirst(), ChunkReads.acquire(buffers, 1).getFirst());
+            boolean hedged = false;
+            ChunkException last = null;
+            while (true) {
+                boolean mayHedge = !hedged && next < order.size();
+                CopyRace.Finish finish = race.await(mayHedge ? hedging.delay() : ChunkReads.READ_TIMEOUT);
+                if (finish == null) {
+                    if (!mayHedge) {
+                        throw ChunkReads.timedOut();
+                    }
+                    hedged = true; // or not allowed to
+                    Optional<PooledBuffer> spare = hedging.tryHedge() ? buffers.tryAcquire() : Optional.empty();
+                    if (spare.isPresent()) {
+                        race.start(order.get(next++), spare.get());
+                        running++;
+                    }
+                    continue;
+                }
+                running--;
+                ChunkException failure = finish.failure();
+                if (failure == null) {
+                    if (running > 0 && !finish.copy().equals(order.getFirst())) {
+                        places.health().overtaken(order.getFirst().place());
+                    }
+                    hedging.took(finish.nanos());
+                    return finish.buffer();
+                }
+                finish.buffer().close();
+                reads.failed(range, finish.copy(), failure);
+                last = ChunkReads.moreHopeful(last, failure);
+                if (running == 0) {
+                    if (next == order.size()) {
+                        throw last;
+                    }
+                    race.start(order.get(next++), ChunkReads.acquire(buffers, 1).getFirst());
+                    running++;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.coffer.gateway.store.extent;
+
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.VolumeKind;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The kinds of volume that an extent may go to.
+ *
+ * @param kind the one that its policy asks for
+ * @param standIn the one that keeps it as copies while no volume of that kind takes it; null if there is no such way out
+ */
+record Destination(VolumeKind kind, @Nullable VolumeKind standIn) {
+    static Destination of(ProtectionPolicy policy, long extentLength) {
+        VolumeKind kind = policy.kindFor(extentLength);
+        return new Destination(kind, policy.standInFor(kind).orElse(null));
+    }
+
+    /** Whether the stand-in tolerates fewer failures than the code, or may be spread over narrower domains. */
+    boolean hasWeakerStandIn() {
+        return standIn != null
+                && (standIn.scheme().losses() < kind.scheme().losses() || standIn.across() != kind.across());
+    }
+
+    /** The better one first. */
+    List<VolumeKind> kinds() {
+        return standIn == null ? List.of(kind) : List.of(kind, standIn);
+    }
+}

@@ -1,0 +1,280 @@
+package io.coffer.gateway.store.extent;
+
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.erasure.Striping;
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.metadata.cluster.MissedWrite;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.DegradedWrites;
+import io.coffer.gateway.store.placement.VolumePlacement;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/** Opens extents in the volumes that take them, and settles those that a member missed. Thread-safe. */
+public final class ExtentPlacer {
+    /** How many volumes an extent tries before the client is told to come back. */
+    static final int MAX_VOLUMES_TRIED = 4;
+
+    /** Of these, how many are coded before copies are tried, where those may stand in. */
+    private static final int MAX_CODED_TRIED = 2;
+
+    /** Cells of parity that is being computed, 64 MiB. Slow uploads may hold them all; further extents are kept as copies meanwhile. */
+    private static final int PARITY_CELLS = 256;
+
+    private final BufferPool parityCells = BufferPool.ofCount(Striping.CELL_BYTES, PARITY_CELLS);
+    private final ChunkPlaces places;
+    private final DegradedWrites degraded;
+    private final InstantSource clock;
+    private final Supplier<RandomGenerator> random;
+    private final KeptBytes kept = new KeptBytes();
+    private final AtomicLong turns = new AtomicLong();
+    private final LongAdder moves = new LongAdder();
+    private volatile VolumePlacement placement = new VolumePlacement(ClusterMap.EMPTY);
+
+    public ExtentPlacer(
+            ChunkPlaces places, DegradedWrites degraded, InstantSource clock, Supplier<RandomGenerator> random) {
+        this.places = places;
+        this.degraded = degraded;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /** The policy of this name, which may be newer than the cluster map here. */
+    public ProtectionPolicy policy(String name) throws ChunkException, RequestException {
+        Optional<ProtectionPolicy> known = places.maps().get().policy(name);
+        return (known.isPresent() ? known : places.maps().refresh().policy(name))
+                .orElseThrow(() -> new ChunkException(ChunkError.UNAVAILABLE, "there is no policy " + name));
+    }
+
+    /** About how many bytes of all disks together an extent of this length takes under a policy. */
+    public long bytesOnDisks(String policy, long length) throws ChunkException, RequestException {
+        ProtectionScheme scheme = policy(policy).kindFor(length).scheme();
+        return Math.ceilDiv(length, scheme.readQuorum()) * scheme.width();
+    }
+
+    /** An extent that began in one volume goes to another. */
+    void moving() {
+        moves.increment();
+    }
+
+    /** Since the start. */
+    public long moves() {
+        return moves.sum();
+    }
+
+    KeptBytes kept() {
+        return kept;
+    }
+
+    /**
+     * Opens an extent. While nodes that should take it can't be asked it waits a little.
+     *
+     * @param refused gets the volumes that didn't take it
+     * @throws ChunkException if no volume does
+     */
+    ExtentWriter open(Destination destination, long length, Set<VolumeId> refused)
+            throws ChunkException, RequestException {
+        Patience patience = new Patience();
+        while (true) {
+            Set<VolumeId> tried = new HashSet<>(refused);
+            try {
+                ExtentWriter opened = openAny(destination, length, tried);
+                refused.addAll(tried);
+                return opened;
+            } catch (ChunkException e) {
+                boolean hopeless =
+                        chooseAny(destination, destination.kinds(), refused).isEmpty();
+                if (e.error() != ChunkError.UNAVAILABLE
+                        || hopeless
+                        || refused.size() >= MAX_VOLUMES_TRIED
+                        || patience.isOver()) {
+                    throw e;
+                }
+                patience.pause(e);
+            }
+        }
+    }
+
+    private ExtentWriter openAny(Destination destination, long length, Set<VolumeId> refused)
+            throws ChunkException, RequestException {
+        ChunkException last = null;
+        List<VolumeKind> kinds = destination.kinds();
+        while (refused.size() < MAX_VOLUMES_TRIED) {
+            Optional<Volume> volume =
+                    chooseAny(destination, refused.size() < MAX_CODED_TRIED ? kinds : kinds.reversed(), refused);
+            if (volume.isEmpty() || lowersProtection(destination, volume.get())) {
+                break;
+            }
+            Optional<ExtentWriter> opened;
+            try {
+                opened = open(volume.get(), ExtentId.create(clock.millis(), random.get()), length);
+            } catch (ChunkException e) {
+                last = e;
+                refused.add(volume.get().id());
+                places.maps().refresh();
+                continue;
+            }
+            if (opened.isPresent()) {
+                return opened.get();
+            }
+            last = new ChunkException(ChunkError.OVERLOADED, "too many extents are being coded");
+            kinds = kinds.subList(1, kinds.size());
+        }
+        if (last != null) {
+            throw last;
+        }
+        ClusterMap map = places.maps().get();
+        boolean isFull = kinds.stream()
+                .anyMatch(kind -> refused.isEmpty() && VolumePlacement.isFull(map, kind.toString())
+                        || isFullEverywhere(map, kind));
+        throw new ChunkException(
+                isFull ? ChunkError.DISK_FULL : ChunkError.UNAVAILABLE,
+                "no volume of policy " + destination.kind() + " takes writes"
+                        + (isFull ? ": disks are full or read-only" : ""));
+    }
+
+    /** Whether a volume would keep the extent as a weaker stand-in, which cannot be coded until somebody makes room. */
+    private boolean lowersProtection(Destination destination, Volume volume) throws RequestException {
+        return volume.scheme() instanceof ProtectionScheme.Replicated
+                && destination.hasWeakerStandIn()
+                && isFullEverywhere(places.maps().get(), destination.kind());
+    }
+
+    private boolean isFullEverywhere(ClusterMap map, VolumeKind kind) {
+        return VolumePlacement.isFullEverywhere(map, kind.toString(), places.health()::isFull);
+    }
+
+    /** Opens an extent in one volume; empty if there is no memory for its parity now. */
+    Optional<ExtentWriter> open(Volume volume, ExtentId extent, long length) throws ChunkException, RequestException {
+        ClusterMap map = places.maps().get();
+        StripeEncoder encoder = null;
+        if (volume.scheme() instanceof ProtectionScheme.ErasureCoded coded) {
+            encoder = StripeEncoder.tryOpen(coded, length, parityCells).orElse(null);
+            if (encoder == null) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(ExtentWriter.open(volume, extent, length, places, encoder, map));
+    }
+
+    /**
+     * A stand-in that tolerates as many failures comes before a code with a chunk that repair has no disk for. Members that this gateway found
+     * not to work are avoided; if that leaves no volume, the gateway itself was probably cut off.
+     */
+    private Optional<Volume> chooseAny(Destination destination, List<VolumeKind> kinds, Set<VolumeId> refused)
+            throws RequestException {
+        long turn = turns.getAndIncrement();
+        Predicate<Volume> unfit = among(refused).or(this::hasFullMember);
+        Optional<Volume> volume = Optional.empty();
+        if (destination.standIn() != null && !destination.hasWeakerStandIn()) {
+            ClusterMap map = places.maps().get();
+            Predicate<Volume> staysDegraded = candidate -> VolumePlacement.hasLastingAbsence(map, candidate);
+            volume = chooseAny(kinds, unfit.or(staysDegraded), places.health()::avoidWrites, turn);
+        }
+        if (volume.isEmpty()) {
+            volume = chooseAny(kinds, unfit, places.health()::avoidWrites, turn);
+        }
+        return volume.isPresent() ? volume : chooseAny(kinds, among(refused), place -> false, turn);
+    }
+
+    private Optional<Volume> chooseAny(
+            List<VolumeKind> kinds, Predicate<Volume> refused, Predicate<Member.Place> avoided, long turn)
+            throws RequestException {
+        for (VolumeKind kind : kinds) {
+            Optional<Volume> volume = choose(kind.toString(), refused, avoided, false, turn);
+            if (volume.isPresent()) {
+                return volume;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean hasFullMember(Volume volume) {
+        for (Member member : volume.members()) {
+            if (places.health().isFull(member.place())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The next volume of a kind all of whose members have everything and take writes. */
+    Optional<Volume> chooseHealthy(VolumeKind kind) throws RequestException {
+        Predicate<Volume> inRepair = volume -> !volume.members().stream().allMatch(Member::isCurrent);
+        return choose(kind.toString(), inRepair, places.health()::avoidWrites, true, turns.getAndIncrement());
+    }
+
+    /** Whether there is a volume all of whose members take writes. */
+    boolean isWholeLeft(String policy, Set<VolumeId> refused) throws RequestException {
+        return refused.size() < MAX_VOLUMES_TRIED
+                && choose(policy, among(refused), places.health()::avoidWrites, true, 0)
+                        .isPresent();
+    }
+
+    private static Predicate<Volume> among(Set<VolumeId> volumes) {
+        return volume -> volumes.contains(volume.id());
+    }
+
+    private Optional<Volume> choose(
+            String policy, Predicate<Volume> refused, Predicate<Member.Place> avoided, boolean wholeOnly, long turn)
+            throws RequestException {
+        VolumePlacement current = placement.following(places.maps().get());
+        placement = current;
+        return current.choose(new VolumePlacement.Request(policy, refused, avoided, wholeOnly), turn, clock.millis());
+    }
+
+    /** A new id for the extent that takes the place of a stand-in. */
+    ExtentId successor(ExtentId standIn) {
+        return standIn.successor(clock.millis(), random.get());
+    }
+
+    void refreshMap() throws RequestException {
+        places.maps().refresh();
+    }
+
+    /** The last step before an extent counts; see {@link LateCommits}. */
+    void confirm(ExtentWriter written) throws RequestException, ChunkException {
+        try {
+            if (written.isLate()) {
+                new LateCommits(places, degraded).confirm(written);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ChunkException(ChunkError.UNAVAILABLE, "interrupted", e);
+        }
+    }
+
+    /** Notes which members missed an extent that is durable on the others; false if the volume has changed, so that it doesn't count. */
+    boolean settle(ExtentWriter written) throws RequestException, ChunkException {
+        List<MissedWrite> missed = written.missed().stream()
+                .map(index -> new MissedWrite(
+                        written.volume().id(),
+                        written.volume().epoch(),
+                        index,
+                        written.extent().birthMillis()))
+                .toList();
+        try {
+            return degraded.mark(missed);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ChunkException(ChunkError.UNAVAILABLE, "interrupted", e);
+        }
+    }
+}

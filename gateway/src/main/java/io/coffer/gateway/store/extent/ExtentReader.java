@@ -1,0 +1,206 @@
+package io.coffer.gateway.store.extent;
+
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.erasure.Striping;
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.placement.ReadOrder;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Reads verified bytes of an extent, whether it is kept as copies or as a code, and follows its volume when members move. Thread-safe. */
+public final class ExtentReader {
+    private final ChunkPlaces places;
+    private final BufferPool buffers;
+    private final ChunkReads reads;
+    private final CopyReader copies;
+    private final CodedReader codes;
+    private final AtomicLong turns = new AtomicLong();
+
+    public ExtentReader(ChunkPlaces places, BufferPool buffers) {
+        this.places = places;
+        this.buffers = buffers;
+        this.reads = new ChunkReads(places);
+        this.copies = new CopyReader(reads, places, buffers);
+        this.codes = new CodedReader(reads, buffers);
+    }
+
+    /**
+     * A buffer with the range. Throws a copy's failure when none can be read.
+     *
+     * @throws RequestException SlowDown when no buffer is free
+     */
+    public PooledBuffer read(ExtentRange range) throws ChunkException, RequestException {
+        Patience patience = new Patience();
+        ExtentSlice slice = range.of();
+        ClusterMap map = places.maps().get();
+        Volume volume = map.volumes().get(slice.volume());
+        boolean refreshed = volume == null;
+        if (volume == null) {
+            map = places.maps().refresh();
+            volume = map.volumes().get(slice.volume());
+        }
+        while (volume != null) {
+            try {
+                return read(inVolume(volume, range), order(map, volume, turns.getAndIncrement()), slice.extentLength());
+            } catch (ChunkException e) {
+                // Whatever the reason: members may have moved since this map.
+                map = refreshed ? places.maps().get() : places.maps().refresh();
+                refreshed = true;
+                Volume before = volume;
+                volume = map.volumes().get(slice.volume());
+                if (volume == null || before.equals(volume)) {
+                    if (e.error() != ChunkError.UNAVAILABLE || patience.isOver()) {
+                        throw e;
+                    }
+                    patience.pause(e);
+                }
+            }
+        }
+        throw new ChunkException(ChunkError.NOT_FOUND, "unknown volume " + slice.volume());
+    }
+
+    private PooledBuffer read(ChunkRange range, List<ReadOrder.Copy> order, long extentLength)
+            throws ChunkException, RequestException {
+        try {
+            return range.volume().scheme() instanceof ProtectionScheme.Replicated
+                    ? copies.read(range, order)
+                    : codes.read(range, order, extentLength);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+        }
+    }
+
+    /**
+     * Reads the range on the caller's thread if this process keeps its volume, or if it lies in the page cache of this host.
+     *
+     * @return null if another process has to be asked for it
+     */
+    public @Nullable PooledBuffer readNearby(ExtentRange range) throws ChunkException, RequestException {
+        ClusterMap map = places.maps().get();
+        Volume volume = map.volumes().get(range.of().volume());
+        return volume == null || !isRemote(map, volume) ? read(range) : readCached(range);
+    }
+
+    /** A buffer with the range if a dataserver on this host has it in the page cache and a buffer is free, or else null. It never waits. */
+    public @Nullable PooledBuffer readCached(ExtentRange range) throws RequestException {
+        ClusterMap map = places.maps().get();
+        Volume volume = map.volumes().get(range.of().volume());
+        PooledBuffer buffer = volume == null ? null : buffers.tryAcquire().orElse(null);
+        if (volume == null || buffer == null) {
+            return null;
+        }
+        boolean filled = false;
+        try {
+            ByteBuffer target = buffer.buffer().limit(range.length()).duplicate();
+            filled = volume.scheme() instanceof ProtectionScheme.Replicated
+                    ? copies.readCached(inVolume(volume, range), order(map, volume, 0), target)
+                    : codes.readCached(
+                            inVolume(volume, range),
+                            order(map, volume, 0),
+                            range.of().extentLength(),
+                            target);
+            return filled ? buffer : null;
+        } finally {
+            if (!filled) {
+                buffer.close();
+            }
+        }
+    }
+
+    private static boolean isRemote(ClusterMap map, Volume volume) {
+        Node node = map.nodes().get(volume.members().getFirst().node());
+        return node != null && !node.address().isEmpty();
+    }
+
+    /**
+     * How many of the ranges, from the first one on, are cheaper to read with {@link #readRow} than one by one: the cells of a coded row of which
+     * one will have to be rebuilt. Otherwise 1.
+     */
+    public int together(List<ExtentRange> ranges) throws RequestException {
+        ExtentRange first = ranges.getFirst();
+        ClusterMap map = places.maps().get();
+        Volume volume = map.volumes().get(first.of().volume());
+        if (volume == null
+                || !(volume.scheme() instanceof ProtectionScheme.ErasureCoded scheme)
+                || ranges.size() < scheme.data()
+                || first.position() % ((long) scheme.data() * Striping.CELL_BYTES) != 0) {
+            return 1;
+        }
+        for (int i = 0; i < scheme.data(); i++) {
+            long position = first.position() + (long) i * Striping.CELL_BYTES;
+            if (!ranges.get(i).equals(new ExtentRange(first.of(), position, Striping.CELL_BYTES))) {
+                return 1;
+            }
+        }
+        return CodedReader.lacksData(scheme, order(map, volume, 0)) ? scheme.data() : 1;
+    }
+
+    /** A buffer for each cell of the full row that begins with this one. It tries once, and does not follow a volume that has changed. */
+    public List<PooledBuffer> readRow(ExtentRange firstCell)
+            throws ChunkException, RequestException, InterruptedException {
+        ClusterMap map = places.maps().get();
+        Volume volume = map.volumes().get(firstCell.of().volume());
+        if (volume == null) {
+            throw new ChunkException(
+                    ChunkError.NOT_FOUND, "unknown volume " + firstCell.of().volume());
+        }
+        return codes.readRow(inVolume(volume, firstCell), order(map, volume, turns.getAndIncrement()));
+    }
+
+    private static ChunkRange inVolume(Volume volume, ExtentRange range) {
+        return new ChunkRange(volume, range.of().extent(), range.position(), range.length());
+    }
+
+    private List<ReadOrder.Copy> order(ClusterMap map, Volume volume, long turn) {
+        return ReadOrder.of(map, volume, places.health()::avoidReads, places.location(), turn);
+    }
+
+    /** Shows all bytes of an extent as they are stored, piece by piece. */
+    void readAll(ExtentSlice extent, Pieces pieces) throws ChunkException, RequestException {
+        for (long offset = 0; offset < extent.extentLength(); offset += BufferPool.DEFAULT_DATA_BYTES) {
+            int length = (int) Math.min(BufferPool.DEFAULT_DATA_BYTES, extent.extentLength() - offset);
+            try (PooledBuffer piece = read(new ExtentRange(extent, offset, length))) {
+                pieces.accept(piece.buffer());
+            }
+        }
+    }
+
+    /** Shows the bytes of a coded extent that was just written, and fails unless all its chunks are intact: see {@link ReadBack}. */
+    void readBack(Volume volume, ExtentId extent, long length, Pieces pieces) throws ChunkException {
+        ReadBack.of(places, volume, extent, length, pieces);
+    }
+
+    /** Takes the next bytes of an extent; must not keep the buffer. */
+    @FunctionalInterface
+    interface Pieces {
+        void accept(ByteBuffer piece) throws ChunkException;
+    }
+
+    /** Reads of which another place was asked because the first was slow, since the start. */
+    public long hedges() {
+        return copies.hedges() + codes.hedges();
+    }
+
+    /** Chunks that could not be read, since the start. */
+    public long failures() {
+        return reads.failures();
+    }
+
+    /** Bytes of coded extents that were rebuilt from other chunks, since the start. */
+    public long rebuiltBytes() {
+        return codes.rebuiltBytes();
+    }
+}

@@ -1,0 +1,474 @@
+package io.coffer.gateway.store.extent;
+
+import io.coffer.common.checksum.BlockChecksums;
+import io.coffer.common.chunk.ChunkAddress;
+import io.coffer.common.chunk.ChunkDescriptor;
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.ChunkStore;
+import io.coffer.common.chunk.ChunkWriter;
+import io.coffer.common.chunk.remote.SharedBytes;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.ExtentId;
+import io.coffer.gateway.store.placement.VolumePlacement;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes one extent to all members of a volume at once, as copies or as a code. A member that fails on the way is left out. Copies go on as
+ * long as the write quorum holds. A code goes on as long as it can be read, because the caller can then read it and write it elsewhere; it
+ * counts only with its write quorum.
+ *
+ * <p>An extent does not count without a member whose disk is full or nearly so, because repair could not supply that chunk. It then goes on as
+ * long as it can be read, copies too. Used by one thread.
+ */
+final class ExtentWriter implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ExtentWriter.class);
+
+    /** How long a discard waits for commits under way: many times what one takes. */
+    private static final Duration DISCARD_WAIT = Duration.ofSeconds(2);
+
+    /** The longest an fsync may take before the write counts as failed. */
+    private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(30);
+
+    /** How much longer than enough of the others one member may take: a slow disk is waited for, a node that hangs isn't. */
+    private static final Duration GRACE = Duration.ofSeconds(2);
+
+    /** A code has so many members that one of them is often slow, so it waits less long for the last one than copies do. */
+    private static final Duration CODED_GRACE = Duration.ofMillis(500);
+
+    /** How long the members get to say whether they take a chunk, before the extent can no longer go elsewhere. */
+    private static final Duration OPENING_WAIT = Duration.ofMillis(500);
+
+    private final Volume volume;
+    private final ExtentId extent;
+    private final ChunkPlaces places;
+    private final ClusterMap map;
+
+    /** Null for copies. */
+    private final @Nullable StripeEncoder encoder;
+
+    /** By member index for a code; one for all copies. */
+    private final List<BlockChecksums> checksums;
+
+    private final Laggards laggards;
+
+    /** By member index; null once the member has failed, as is its commit. */
+    private final List<@Nullable ChunkWriter> writers = new ArrayList<>();
+
+    private final List<@Nullable CompletableFuture<Void>> commits = new ArrayList<>();
+    /** Of a code, whose last members get their first bytes late: their refusals are noticed here while the extent can still go elsewhere. */
+    private final List<@Nullable CompletableFuture<Void>> openings = new ArrayList<>();
+
+    /** The commits that succeeded within their lease. */
+    private final AtomicInteger promptCommits = new AtomicInteger();
+
+    private long commitNanos;
+
+    private @Nullable CommitTally tally;
+    private @Nullable ChunkException firstFailure;
+
+    /** The failure of a member that lacks the room to catch up. */
+    private @Nullable ChunkException lastingFailure;
+
+    private boolean stale;
+
+    private ExtentWriter(
+            Volume volume, ExtentId extent, ChunkPlaces places, @Nullable StripeEncoder encoder, ClusterMap map) {
+        this.map = map;
+        this.encoder = encoder;
+        this.checksums = Stream.generate(BlockChecksums::new)
+                .limit(encoder == null ? 1 : volume.members().size())
+                .toList();
+        this.laggards = new Laggards(volume.members().size());
+        this.volume = volume;
+        this.extent = extent;
+        this.places = places;
+        for (int index = 0; index < volume.members().size(); index++) {
+            writers.add(null);
+            commits.add(null);
+            openings.add(null);
+        }
+    }
+
+    /**
+     * Opens a chunk on every member.
+     *
+     * @param encoder for a coded volume, else null; it belongs to the writer from here on
+     * @param map a code leaves out the members that are known not to take writes now, as far as its write quorum allows
+     * @throws ChunkException a member's reason, if the extent cannot count; nothing is left behind
+     */
+    static ExtentWriter open(
+            Volume volume,
+            ExtentId extent,
+            long length,
+            ChunkPlaces places,
+            @Nullable StripeEncoder encoder,
+            ClusterMap map)
+            throws ChunkException {
+        ExtentWriter writer = new ExtentWriter(volume, extent, places, encoder, map);
+        ProtectionScheme scheme = volume.scheme();
+        long chunkLength = Math.ceilDiv(length, scheme.readQuorum());
+        long absentees = encoder == null
+                ? 0
+                : volume.members().stream()
+                        .map(Member::place)
+                        .filter(writer::isAbsent)
+                        .count();
+        boolean leaveOut = absentees > 0 && scheme.width() - absentees >= scheme.writeQuorum();
+        for (int index = 0; index < scheme.width(); index++) {
+            Member.Place place = volume.members().get(index).place();
+            if (!leaveOut || !writer.isAbsent(place)) {
+                writer.create(index, new ChunkDescriptor(writer.address(index), scheme, chunkLength, length));
+            }
+        }
+        writer.requireQuorum();
+        return writer;
+    }
+
+    private boolean isAbsent(Member.Place place) {
+        return (!VolumePlacement.takesWrites(map, place) || places.health().avoidWrites(place)) && canCatchUp(place);
+    }
+
+    private boolean canCatchUp(Member.Place place) {
+        return !map.isNearlyFull(place.disk()) && !places.health().isFull(place);
+    }
+
+    private void create(int index, ChunkDescriptor chunk) {
+        try {
+            ChunkWriter writer =
+                    places.store(volume.members().get(index).place()).create(chunk);
+            writers.set(index, writer);
+            if (encoder != null) {
+                openings.set(index, writer.opened());
+            }
+        } catch (ChunkException e) {
+            fail(index, e);
+        }
+    }
+
+    private ChunkAddress address(int index) {
+        return new ChunkAddress(volume.members().get(index).disk(), volume.id(), volume.epoch(), extent, index);
+    }
+
+    /** Appends the buffer's remaining bytes to the extent; consumes the buffer. */
+    void write(ByteBuffer data) throws ChunkException {
+        if (encoder == null) {
+            checksums.getFirst().update(data.duplicate());
+            try (SharedBytes shared = new SharedBytes(data)) {
+                for (int index = 0; index < writers.size(); index++) {
+                    append(index, shared::writeTo);
+                }
+            }
+            data.position(data.limit());
+        } else {
+            noticeRefusals();
+            encoder.write(data, this::appendCell);
+        }
+        require(toGoOn());
+    }
+
+    private int toGoOn() {
+        return encoder == null && lastingFailure == null
+                ? volume.scheme().writeQuorum()
+                : volume.scheme().readQuorum();
+    }
+
+    private void noticeRefusals() {
+        for (int index = 0; index < openings.size(); index++) {
+            CompletableFuture<Void> opening = openings.get(index);
+            if (opening != null && opening.isDone()) {
+                openings.set(index, null);
+                if (writers.get(index) != null) {
+                    settle(index, opening);
+                }
+            }
+        }
+    }
+
+    /** Waits briefly until every member has taken or refused its chunk. Those that refused are left out, and the silent ones stay. */
+    void awaitOpenings() {
+        long deadline = System.nanoTime() + OPENING_WAIT.toNanos();
+        for (int index = 0; index < writers.size(); index++) {
+            ChunkWriter writer = writers.get(index);
+            if (writer != null) {
+                CompletableFuture<Void> opening = writer.opened();
+                awaitEnd(opening, deadline);
+                if (opening.isDone()) {
+                    settle(index, opening);
+                }
+            }
+        }
+    }
+
+    private void appendCell(int index, ByteBuffer bytes) {
+        if (writers.get(index) == null) {
+            return;
+        }
+        checksums.get(index).update(bytes.duplicate());
+        long begun = System.nanoTime();
+        append(index, writer -> writer.write(bytes));
+        if (laggards.waited(index, System.nanoTime() - begun)
+                && writers.get(index) != null
+                && alive() > toGoOn()
+                && canCatchUp(volume.members().get(index).place())) {
+            fail(index, new ChunkException(ChunkError.OVERLOADED, "it holds up the other members"));
+        }
+    }
+
+    @FunctionalInterface
+    private interface Append {
+        void to(ChunkWriter writer) throws ChunkException;
+    }
+
+    private void append(int index, Append bytes) {
+        ChunkWriter writer = writers.get(index);
+        if (writer != null) {
+            try {
+                bytes.to(writer);
+            } catch (ChunkException e) {
+                fail(index, e);
+            }
+        }
+    }
+
+    /** Asks every member to make its chunk durable; {@link #await} waits for it. */
+    void commit() {
+        if (encoder != null) {
+            encoder.close();
+        }
+        CommitTally counting = new CommitTally(alive());
+        tally = counting;
+        commitNanos = System.nanoTime();
+        for (int index = 0; index < writers.size(); index++) {
+            ChunkWriter writer = writers.get(index);
+            if (writer != null) {
+                CompletableFuture<Void> commit =
+                        writer.commit(checksums.get(encoder == null ? 0 : index).result());
+                commits.set(index, commit);
+                commit.whenComplete((done, failure) -> {
+                    if (failure == null && isWithinLease()) {
+                        promptCommits.incrementAndGet();
+                    }
+                    counting.settled(failure == null);
+                });
+            }
+        }
+    }
+
+    private boolean isWithinLease() {
+        return System.nanoTime() - commitNanos < ChunkStore.COMMIT_LEASE.toNanos();
+    }
+
+    /** Once the members that missed it are behind: whether that, or the last commit, came too late to rely on the first commit. */
+    boolean isLate() {
+        return promptCommits.get() < writers.size() && !isWithinLease();
+    }
+
+    /** Waits until every member answered, but not long for the last when the write quorum has. Throws if the extent does not count. */
+    void await() throws ChunkException {
+        CommitTally counting = tally;
+        if (counting == null) {
+            throw new IllegalStateException("not committed");
+        }
+        try {
+            if (encoder == null) {
+                counting.await(toGoOn(), COMMIT_TIMEOUT);
+                counting.awaitRest(toGoOn(), GRACE);
+            } else {
+                awaitCode(counting);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ChunkException(ChunkError.UNAVAILABLE, "interrupted", e);
+        }
+        for (int index = 0; index < commits.size(); index++) {
+            CompletableFuture<Void> commit = commits.get(index);
+            if (commit != null) {
+                settle(index, commit);
+            }
+        }
+        requireQuorum();
+    }
+
+    /** Once it can be read, a code need not wait long for its quorum: it can be written elsewhere. Where all are slow, all get more time. */
+    private void awaitCode(CommitTally counting) throws InterruptedException {
+        long begun = System.nanoTime();
+        counting.await(volume.scheme().readQuorum(), COMMIT_TIMEOUT);
+        long twice = 2 * (System.nanoTime() - begun);
+        counting.await(volume.scheme().writeQuorum(), Duration.ofNanos(Math.max(twice, GRACE.toNanos())));
+        counting.awaitRest(
+                volume.scheme().writeQuorum(),
+                Duration.ofNanos(Math.clamp(twice, CODED_GRACE.toNanos(), GRACE.toNanos())));
+    }
+
+    /** Whether the extent counts with the members that are left. */
+    boolean hasQuorum() {
+        return lastingFailure == null && alive() >= volume.scheme().writeQuorum();
+    }
+
+    /** After {@link #await}, however it ended: whether it has gone on to be read back, and enough chunks are durable for that. */
+    boolean canBeReadBack() {
+        return (encoder != null || lastingFailure != null)
+                && commits.stream()
+                                .filter(commit -> commit != null && commit.state() == Future.State.SUCCESS)
+                                .count()
+                        >= volume.scheme().readQuorum();
+    }
+
+    private void settle(int index, CompletableFuture<Void> commit) {
+        if (!commit.isDone()) {
+            // After so short a wait, a code knows nothing of the node's other disks. Where one node has all members,
+            // only the disk can be avoided.
+            boolean ofNode = encoder == null
+                    && volume.members().stream().map(Member::node).distinct().count() > 1;
+            ChunkError error = ofNode ? ChunkError.UNAVAILABLE : ChunkError.OVERLOADED;
+            fail(index, new ChunkException(error, "no acknowledgement in time"));
+            return;
+        }
+        try {
+            commit.join();
+        } catch (CompletionException e) {
+            fail(index, asChunkException(e.getCause()));
+        }
+    }
+
+    ExtentId extent() {
+        return extent;
+    }
+
+    Volume volume() {
+        return volume;
+    }
+
+    /** The members that don't have it. */
+    List<Integer> missed() {
+        List<Integer> missed = new ArrayList<>();
+        for (int index = 0; index < writers.size(); index++) {
+            if (writers.get(index) == null) {
+                missed.add(index);
+            }
+        }
+        return missed;
+    }
+
+    /** Whether a member knows a newer epoch: the volume has changed. */
+    boolean isStale() {
+        return stale;
+    }
+
+    /**
+     * Deletes what was written in vain, where it can be reached, once the commits under way are over: one that comes behind its deletion
+     * would stay. What stays all the same is found as an orphan later.
+     */
+    void discard() {
+        long deadline = System.nanoTime() + DISCARD_WAIT.toNanos();
+        for (int index = 0; index < commits.size(); index++) {
+            CompletableFuture<Void> commit = commits.get(index);
+            if (commit != null
+                    && !isOverdue(index, commit)
+                    && !places.health().avoidDeletes(volume.members().get(index).place())) {
+                awaitEnd(commit, deadline);
+                try {
+                    places.store(volume.members().get(index).place()).delete(address(index));
+                } catch (ChunkException e) {
+                    LOG.debug("extent {} stays for the orphan collector: {}", extent, e.getMessage());
+                }
+            }
+        }
+    }
+
+    /** A member that was given up as late would keep a deletion waiting just as long. */
+    private boolean isOverdue(int index, CompletableFuture<Void> commit) {
+        return writers.get(index) == null && !commit.isDone();
+    }
+
+    private static void awaitEnd(CompletableFuture<Void> call, long deadline) {
+        try {
+            call.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.debug("a member refused or is late", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() {
+        if (encoder != null) {
+            encoder.close();
+        }
+        for (ChunkWriter writer : writers) {
+            if (writer != null) {
+                writer.close();
+            }
+        }
+    }
+
+    private void fail(int index, ChunkException cause) {
+        ChunkWriter writer = writers.set(index, null);
+        if (writer != null) {
+            writer.close();
+        }
+        Member.Place place = volume.members().get(index).place();
+        if (!Thread.currentThread().isInterrupted()) {
+            places.health().failed(place, cause.error());
+        }
+        if (cause.error() == ChunkError.DISK_FULL || lastingFailure == null && !canCatchUp(place)) {
+            lastingFailure = cause;
+        }
+        stale |= cause.error() == ChunkError.STALE_EPOCH;
+        if (firstFailure == null) {
+            firstFailure = cause;
+        }
+        LOG.debug("extent {}: member {} of volume {}: {}", extent, index, volume.id(), cause.getMessage());
+    }
+
+    private int alive() {
+        int alive = 0;
+        for (ChunkWriter writer : writers) {
+            alive += writer == null ? 0 : 1;
+        }
+        return alive;
+    }
+
+    private void require(int members) throws ChunkException {
+        if (alive() < members) {
+            throw giveUp();
+        }
+    }
+
+    private void requireQuorum() throws ChunkException {
+        if (!hasQuorum()) {
+            throw giveUp();
+        }
+    }
+
+    private ChunkException giveUp() {
+        close();
+        ChunkException reason = lastingFailure != null ? lastingFailure : firstFailure;
+        return reason != null ? reason : new ChunkException(ChunkError.UNAVAILABLE, "too few members");
+    }
+
+    private static ChunkException asChunkException(@Nullable Throwable cause) {
+        return cause instanceof ChunkException chunk
+                ? chunk
+                : new ChunkException(ChunkError.UNAVAILABLE, "commit failed", cause);
+    }
+}

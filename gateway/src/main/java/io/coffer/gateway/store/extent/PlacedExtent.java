@@ -1,0 +1,230 @@
+package io.coffer.gateway.store.extent;
+
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.payload.SealedLayout;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One extent on its way. While all its bytes so far are still here, an extent that a member misses is written again to another volume, if
+ * there is one whose members all take it; after that it goes on without the member, and the extent counts once the cluster map says that
+ * the member is behind. A code that loses its write quorum later than that is finished on the members that are left, read back from them, and
+ * written elsewhere. So is any extent that a member misses for lack of room. Used by one thread.
+ */
+public final class PlacedExtent implements AutoCloseable {
+    private final ExtentPlacer placer;
+    private final ExtentReader reader;
+    private final Destination destination;
+    private final GroupId owner;
+    private final long length;
+    private final Seal seal;
+
+    /** Volumes that didn't take it. */
+    private final Set<VolumeId> refused = new HashSet<>();
+
+    private ExtentWriter writer;
+    private @Nullable ByteBuffer kept;
+
+    /** An attempt that doesn't count, but from which all bytes can be read for the next one. */
+    private @Nullable ExtentWriter readable;
+
+    /**
+     * @param policy the name of its protection policy
+     * @param length bytes that are written to it
+     * @param seal if they are encrypted; then the last of them are tags
+     */
+    public PlacedExtent(ExtentPlacer placer, ExtentReader reader, String policy, GroupId owner, long length, Seal seal)
+            throws ChunkException, RequestException {
+        this.placer = placer;
+        this.reader = reader;
+        this.destination = Destination.of(placer.policy(policy), length);
+        this.owner = owner;
+        this.length = length;
+        this.seal = seal;
+        this.writer = placer.open(destination, length, refused);
+        int bytes = (int) Math.min(length, KeptBytes.PER_EXTENT);
+        if (isOnSeveralNodes(writer.volume()) && placer.kept().tryReserve(bytes)) {
+            kept = ByteBuffer.allocate(bytes);
+        }
+    }
+
+    /** Members that fail one by one are worth a second try; those of one process are one. */
+    private static boolean isOnSeveralNodes(Volume volume) {
+        return volume.members().stream().map(Member::node).distinct().count() > 1;
+    }
+
+    /** Appends the buffer's remaining bytes; consumes the buffer. */
+    public void write(ByteBuffer data) throws ChunkException, RequestException {
+        keep(data.duplicate());
+        ChunkException failure = null;
+        try {
+            writer.write(data.duplicate());
+        } catch (ChunkException e) {
+            failure = e;
+        }
+        data.position(data.limit());
+        if (failure != null || isWorthMoving()) {
+            move(failure);
+        }
+    }
+
+    private void keep(ByteBuffer data) throws ChunkException, RequestException {
+        ByteBuffer copy = kept;
+        if (copy == null) {
+            return;
+        }
+        if (data.remaining() <= copy.remaining()) {
+            copy.put(data);
+            return;
+        }
+        // A fast upload gets here sooner than the refusal of a node that has just died, and this is its last chance to
+        // move.
+        writer.awaitOpenings();
+        while (isWorthMoving()) {
+            move(null);
+            writer.awaitOpenings();
+        }
+        release();
+    }
+
+    private boolean isWorthMoving() throws RequestException {
+        return kept != null
+                && !writer.missed().isEmpty()
+                && (!writer.hasQuorum() || placer.isWholeLeft(writer.volume().policy(), withThis()));
+    }
+
+    private Set<VolumeId> withThis() {
+        Set<VolumeId> all = new HashSet<>(refused);
+        all.add(writer.volume().id());
+        return all;
+    }
+
+    /**
+     * Writes what is there to another volume, and whatever fails on the way to yet another.
+     *
+     * @param failure why it has to be, or null if it need not
+     */
+    private void move(@Nullable ChunkException failure) throws ChunkException, RequestException {
+        ChunkException why = failure;
+        while (true) {
+            ByteBuffer bytes = kept;
+            ExtentWriter source = readable;
+            if (bytes == null && source == null) {
+                throw why == null ? new ChunkException(ChunkError.UNAVAILABLE, "a member is gone") : why;
+            }
+            boolean stale = writer.isStale();
+            writer.close();
+            if (!writer.equals(source)) {
+                writer.discard();
+            }
+            if (stale) {
+                placer.refreshMap();
+            }
+            refused.add(writer.volume().id());
+            placer.moving();
+            writer = placer.open(destination, length, refused);
+            try {
+                if (bytes != null) {
+                    writer.write(bytes.duplicate().flip());
+                } else if (source != null) {
+                    reader.readAll(slice(source, length), writer::write);
+                }
+                if (!isWorthMoving()) {
+                    return;
+                }
+            } catch (ChunkException e) {
+                why = e;
+            }
+        }
+    }
+
+    /** Asks for durability; {@link #await} waits for it. */
+    public void commit() {
+        writer.commit();
+    }
+
+    /** Returns when the extent counts. */
+    public void await() throws ChunkException, RequestException {
+        while (true) {
+            ChunkException failure = null;
+            try {
+                writer.await();
+            } catch (ChunkException e) {
+                failure = e;
+            }
+            if (failure == null && !isWorthMoving()) {
+                if (writer.missed().isEmpty() || placer.settle(writer)) {
+                    placer.confirm(writer);
+                    release();
+                    discardReadable();
+                    return;
+                }
+                failure = new ChunkException(
+                        ChunkError.STALE_EPOCH, "volume " + writer.volume().id() + " got other members");
+                placer.refreshMap();
+            }
+            if (readable == null && kept == null && writer.canBeReadBack()) {
+                readable = writer;
+            }
+            move(failure);
+            writer.commit();
+        }
+    }
+
+    /**
+     * Once it counts.
+     *
+     * @param unused bytes at its end that are nobody's
+     */
+    public ExtentSlice slice(long unused) {
+        ExtentSlice slice = slice(writer, (seal.isNone() ? length : SealedLayout.openLength(length)) - unused);
+        return isStandIn() ? slice.asStandInFor(destination.kind()) : slice;
+    }
+
+    /** Whether it is kept as copies although it should be coded. */
+    public boolean isStandIn() {
+        return destination.standIn() != null && writer.volume().scheme() instanceof ProtectionScheme.Replicated;
+    }
+
+    private ExtentSlice slice(ExtentWriter written, long bytes) {
+        return new ExtentSlice(written.extent(), written.volume().id(), owner, length, 0, bytes, seal);
+    }
+
+    /** Deletes what was written in vain. */
+    public void discard() {
+        writer.discard();
+        discardReadable();
+    }
+
+    private void discardReadable() {
+        if (readable != null) {
+            readable.discard();
+            readable = null;
+        }
+    }
+
+    private void release() {
+        ByteBuffer copy = kept;
+        if (copy != null) {
+            kept = null;
+            placer.kept().release(copy.capacity());
+        }
+    }
+
+    @Override
+    public void close() {
+        release();
+        writer.close();
+    }
+}

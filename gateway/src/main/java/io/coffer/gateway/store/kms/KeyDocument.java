@@ -1,0 +1,117 @@
+package io.coffer.gateway.store.kms;
+
+import io.coffer.common.metadata.encryption.KeyStoreCodec;
+import io.coffer.common.metadata.encryption.KeyUsers;
+import io.coffer.common.metadata.encryption.MasterKey;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.kms.SystemDocument.Found;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.nio.ByteBuffer;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * The key store as it is kept: a document with the keys and one with their users. Users are written before a key that is new, and read after the
+ * keys, so that no key is ever seen without its users. Layout: {@code docs/formats/key-store.md}. Thread-safe.
+ */
+final class KeyDocument {
+    /** How old what is recalled may be: a key that was disabled is used no longer than that. */
+    private static final long MAX_AGE_MILLIS = 1000;
+
+    private final SystemDocument<List<MasterKey>> keys;
+    private final SystemDocument<Map<UUID, KeyUsers>> users;
+    private final InstantSource clock;
+    private volatile Seen last = new Seen(0, 0, List.of(), Long.MIN_VALUE);
+
+    private record Seen(long keysRevision, long usersRevision, List<MasterKey> keys, long askedMillis) {}
+
+    /** A change of the keys. */
+    @FunctionalInterface
+    interface Change {
+        List<MasterKey> of(List<MasterKey> keys) throws KeyStoreException;
+    }
+
+    KeyDocument(MetadataService metadata, InstantSource clock) {
+        this.keys = new SystemDocument<>(metadata, "key-store", List.of(), new SystemDocument.Codec<>() {
+            @Override
+            public List<MasterKey> decode(ByteBuffer document) {
+                return KeyStoreCodec.decodeKeys(document);
+            }
+
+            @Override
+            public ByteBuffer encode(List<MasterKey> value) {
+                return KeyStoreCodec.encode(value);
+            }
+        });
+        this.users = new SystemDocument<>(metadata, "key-users", Map.of(), new SystemDocument.Codec<>() {
+            @Override
+            public Map<UUID, KeyUsers> decode(ByteBuffer document) {
+                return KeyStoreCodec.decodeUsers(document);
+            }
+
+            @Override
+            public ByteBuffer encode(Map<UUID, KeyUsers> value) {
+                return KeyStoreCodec.encodeUsers(value);
+            }
+        });
+        this.clock = clock;
+    }
+
+    /** The keys as they were at most a second ago. */
+    List<MasterKey> recall() throws RequestException {
+        Seen seen = last;
+        long age = clock.millis() - seen.askedMillis;
+        return seen.askedMillis != Long.MIN_VALUE && age >= 0 && age < MAX_AGE_MILLIS ? seen.keys : find();
+    }
+
+    /** The keys as they are now. */
+    List<MasterKey> find() throws RequestException {
+        long now = clock.millis();
+        Found<List<MasterKey>> found = keys.find();
+        return learn(found, users.find(), now);
+    }
+
+    /** An answer that was overtaken by a change says nothing new. */
+    private synchronized List<MasterKey> learn(
+            Found<List<MasterKey>> found, Found<Map<UUID, KeyUsers>> theirs, long askedMillis) {
+        List<MasterKey> joined = found.value().stream()
+                .map(key -> key.withUsers(theirs.value().getOrDefault(key.id(), KeyUsers.ANYBODY)))
+                .toList();
+        if (found.revision() >= last.keysRevision && theirs.revision() >= last.usersRevision) {
+            last = new Seen(found.revision(), theirs.revision(), joined, askedMillis);
+        }
+        return joined;
+    }
+
+    /** Makes a change to the keys as they are; returns them as they are then. */
+    List<MasterKey> change(Change change) throws RequestException, KeyStoreException {
+        Found<List<MasterKey>> changed = keys.change(found -> {
+            Map<UUID, KeyUsers> theirs = users.find().value();
+            List<MasterKey> before = found.stream()
+                    .map(key -> key.withUsers(theirs.getOrDefault(key.id(), KeyUsers.ANYBODY)))
+                    .toList();
+            List<MasterKey> after = change.of(before);
+            Map<UUID, KeyUsers> given = usersOf(after);
+            given.entrySet().removeAll(usersOf(before).entrySet());
+            users.change(known -> with(known, given));
+            return after.stream().map(key -> key.withUsers(KeyUsers.ANYBODY)).toList();
+        });
+        return learn(changed, users.find(), clock.millis());
+    }
+
+    private static Map<UUID, KeyUsers> usersOf(List<MasterKey> keys) {
+        Map<UUID, KeyUsers> users = new HashMap<>();
+        keys.forEach(key -> users.put(key.id(), key.users()));
+        return users;
+    }
+
+    /** What isn't given stays, users of unknown keys as well: somebody may be about to write such a key. */
+    private static Map<UUID, KeyUsers> with(Map<UUID, KeyUsers> known, Map<UUID, KeyUsers> given) {
+        Map<UUID, KeyUsers> all = new HashMap<>(known);
+        all.putAll(given);
+        return Map.copyOf(all);
+    }
+}

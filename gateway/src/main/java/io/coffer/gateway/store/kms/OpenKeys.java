@@ -1,0 +1,94 @@
+package io.coffer.gateway.store.kms;
+
+import io.coffer.common.time.Ticker;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.payload.DataSeal;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The key store's keys that this process has unwrapped. Whoever keeps the root key is asked for each of them by one thread at a time, which belongs
+ * to no request: requests wait for its answer, and give up after a time of their own. Thread-safe.
+ */
+final class OpenKeys {
+    private static final Logger LOG = LoggerFactory.getLogger(OpenKeys.class);
+
+    /** How long a request waits for a key. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /** The same after a failure: requests that wait take the places of those that need no key. */
+    private static final Duration LITTLE_PATIENCE = Duration.ofMillis(250);
+
+    /** From a failure to the next question. Requests are refused at once meanwhile. */
+    private static final Duration REST = Duration.ofSeconds(1);
+
+    /** As many as the key store has versions of keys. */
+    private final ConcurrentHashMap<DataSeal.Wrapper, Question> questions = new ConcurrentHashMap<>();
+
+    private final Ticker ticker;
+
+    /** Asks whoever keeps the root key. */
+    @FunctionalInterface
+    interface Unwrapping {
+        byte[] unwrap() throws IOException, GeneralSecurityException;
+    }
+
+    /** What was asked for a key, and the answer once it is there. */
+    private static final class Question {
+        final CompletableFuture<byte[]> answer = new CompletableFuture<>();
+        final Duration patience;
+        volatile long endNanos;
+
+        Question(Duration patience) {
+            this.patience = patience;
+        }
+    }
+
+    OpenKeys(Ticker ticker) {
+        this.ticker = ticker;
+    }
+
+    /** ServiceUnavailable when it can't be had now. */
+    byte[] get(DataSeal.Wrapper name, Unwrapping how) throws RequestException {
+        Question question = questions.get(name);
+        if (question == null || isToBeRepeated(question)) {
+            question = questions.compute(
+                    name, (_, known) -> known == null || isToBeRepeated(known) ? ask(name, how, known != null) : known);
+        }
+        try {
+            return question.answer.get(question.patience.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+        }
+    }
+
+    private boolean isToBeRepeated(Question question) {
+        return question.answer.isCompletedExceptionally() && ticker.nanos() - question.endNanos >= REST.toNanos();
+    }
+
+    private Question ask(DataSeal.Wrapper name, Unwrapping how, boolean again) {
+        Question question = new Question(again ? LITTLE_PATIENCE : PATIENCE);
+        Thread.ofVirtual().name("unwrap a key").start(() -> {
+            try {
+                question.answer.complete(how.unwrap());
+            } catch (Throwable e) { // an answer that never comes would never be asked for again
+                LOG.error("key {} of the key store can't be used: {}", name.id(), e.getMessage());
+                question.endNanos = ticker.nanos();
+                question.answer.completeExceptionally(e);
+            }
+        });
+        return question;
+    }
+}

@@ -1,0 +1,123 @@
+package io.coffer.gateway.store.kms;
+
+import io.coffer.common.time.Ticker;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks after the root keys. A process that has unwrapped the key store's keys needs no root key until it is started again, so that one which was
+ * lost in the meantime would be noticed when nothing can be read any more. One thread of its own looks; the rest is thread-safe.
+ */
+public final class RootKeyWatch implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RootKeyWatch.class);
+
+    private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
+    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(10);
+    private static final Duration PAUSE_IN_TROUBLE = Duration.ofMinutes(1);
+
+    /** Looks in the time that is left, so that a renewal may fail a few times. */
+    private static final int LOOKS = 4;
+
+    private final List<RootKey> keys;
+    private final Ticker ticker;
+    private final Thread thread;
+
+    /** What was said last of a key; only the looking thread uses it. */
+    private final Map<String, String> said = new HashMap<>();
+
+    private volatile Seen seen = new Seen(true, null, 0);
+
+    /** What the last look has shown, of all keys the worst. */
+    private record Seen(boolean usable, @Nullable Duration left, long nanos) {}
+
+    public RootKeyWatch(RootKeys roots, Ticker ticker) {
+        this.keys = roots.keys();
+        this.ticker = ticker;
+        this.thread = Thread.ofVirtual().name("root-key-watch").unstarted(this::run);
+    }
+
+    /** Looks now, and again and again until it is closed. */
+    public RootKeyWatch start() {
+        thread.start();
+        return this;
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                Thread.sleep(look());
+            }
+        } catch (InterruptedException e) {
+            // Closed.
+        }
+    }
+
+    /** Returns after which time to look again. */
+    Duration look() {
+        boolean usable = true;
+        Duration left = null;
+        for (RootKey key : keys) {
+            RootKeyOutlook outlook = lookAt(key);
+            say(key.name(), outlook);
+            usable &= outlook.usable();
+            Duration its = outlook.left();
+            left = its != null && (left == null || its.compareTo(left) < 0) ? its : left;
+        }
+        seen = new Seen(usable, left, ticker.nanos());
+        Duration pause = usable ? LONGEST_PAUSE : PAUSE_IN_TROUBLE;
+        Duration share = left == null ? pause : left.dividedBy(LOOKS);
+        if (share.compareTo(pause) < 0) {
+            pause = share;
+        }
+        return pause.compareTo(SHORTEST_PAUSE) < 0 ? SHORTEST_PAUSE : pause;
+    }
+
+    private static RootKeyOutlook lookAt(RootKey key) {
+        try {
+            return key.look();
+        } catch (RuntimeException e) { // whoever stops looking doesn't renew the next token
+            return new RootKeyOutlook(false, String.valueOf(e.getMessage()), null);
+        }
+    }
+
+    /** Once for each thing that there is to say. */
+    private void say(String name, RootKeyOutlook outlook) {
+        String before = said.put(name, outlook.complaint());
+        if (outlook.complaint().isEmpty()) {
+            if (before != null && !before.isEmpty()) {
+                LOG.info("the root key {} is well again", name);
+            }
+        } else if (!outlook.complaint().equals(before)) {
+            if (outlook.usable()) {
+                LOG.warn("root key {}: {}", name, outlook.complaint());
+            } else {
+                LOG.error("the root key {} can't be used: {}", name, outlook.complaint());
+            }
+        }
+    }
+
+    /** Whether the key store's keys could be unwrapped at the last look. */
+    public boolean isUsable() {
+        return seen.usable();
+    }
+
+    /** How long the token that a root key is used with still lives, in seconds; NaN where none ends. */
+    public double tokenSeconds() {
+        Seen last = seen;
+        if (last.left() == null) {
+            return Double.NaN;
+        }
+        Duration since = Duration.ofNanos(ticker.nanos() - last.nanos());
+        return Math.max(0, last.left().minus(since).toSeconds());
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

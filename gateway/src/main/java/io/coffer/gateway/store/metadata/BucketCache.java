@@ -1,0 +1,140 @@
+package io.coffer.gateway.store.metadata;
+
+import io.coffer.common.cache.BoundedCache;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketName;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import java.time.InstantSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Buckets as this gateway saw them lately. A bucket that isn't there is never remembered, so that a new one is seen at once. All spellings of a name share one entry. What is
+ * remembered of a deleted one does no harm to objects: its partitions are closed and refuse whatever still names them. Thread-safe.
+ */
+public final class BucketCache {
+    /** How old what is recalled may be. */
+    static final long MAX_AGE_MILLIS = 1000;
+
+    /** About half a kilobyte each. */
+    static final int MAX_REMEMBERED = 10_000;
+
+    private final BucketQuestions questions;
+    private final OwnerTenants owners;
+    private final InstantSource clock;
+
+    /** By {@link BucketName#folded}. */
+    private final BoundedCache<String, Seen> seen = BoundedCache.ofEntries(MAX_REMEMBERED);
+
+    private record Seen(Bucket bucket, long askedMillis) {}
+
+    public BucketCache(MetadataService metadata, InstantSource clock) {
+        this.questions = new BucketQuestions(metadata);
+        this.owners = new OwnerTenants(metadata, clock);
+        this.clock = clock;
+    }
+
+    /** The bucket with this {@link Bucket#qualifiedName}, as it is now. NoSuchBucket. */
+    public Bucket find(String qualifiedName) throws RequestException {
+        return find(qualifiedName, "");
+    }
+
+    /**
+     * The bucket that a client means, as it is now: see {@link MetadataService#bucket(String, String)}. NoSuchBucket.
+     *
+     * @param tenant that of the host name, or else of the sender's account; null or empty for none
+     */
+    public Bucket find(String name, @Nullable String tenant) throws RequestException {
+        long now = clock.millis();
+        String within = tenant == null ? "" : tenant;
+        try {
+            Bucket bucket = questions.ask(name, within);
+            drop(name, within, bucket);
+            remember(new Seen(bucket, now));
+            return bucket;
+        } catch (RequestException e) {
+            drop(name, within, null);
+            throw e;
+        }
+    }
+
+    /** The bucket with this {@link Bucket#qualifiedName}, as it was at most a second ago. NoSuchBucket. */
+    public Bucket recall(String qualifiedName) throws RequestException {
+        return recall(qualifiedName, "");
+    }
+
+    /** Like {@link #find(String, String)}, but as the bucket was at most a second ago, for requests that go on to one of its partitions. */
+    public Bucket recall(String name, @Nullable String tenant) throws RequestException {
+        BucketName asked = BucketName.parse(name);
+        Bucket known = recent(asked);
+        if (known == null
+                && tenant != null
+                && !tenant.isEmpty()
+                && asked.tenant().isEmpty()) {
+            known = recent(new BucketName(tenant, name));
+        }
+        return known == null ? find(name, tenant) : known;
+    }
+
+    /**
+     * Like {@link #recall(String, String)}, for a host that shows a bucket to visitors. Under a tenant's host name only the buckets of its own
+     * accounts are found, so that nobody else can publish there.
+     */
+    public Bucket recallPublished(String name, @Nullable String tenant) throws RequestException {
+        Bucket bucket = recall(name, tenant);
+        if (tenant == null
+                || tenant.isEmpty()
+                || tenant.equals(bucket.tenant())
+                || tenant.equals(owners.tenantOf(bucket.owner()))) {
+            return bucket;
+        }
+        throw new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", name);
+    }
+
+    /** The tenant of a bucket's owner as it was at most a second ago; empty if it has none. */
+    public String tenantOf(AccountId owner) throws RequestException {
+        return owners.tenantOf(owner);
+    }
+
+    private @Nullable Bucket recent(BucketName name) {
+        Seen last = seen.get(name.folded());
+        if (last == null || !last.bucket.isNamed(name)) {
+            return null;
+        }
+        long age = clock.millis() - last.askedMillis;
+        // A negative age is a clock that was set back; then nothing is known of the age.
+        return age >= 0 && age < MAX_AGE_MILLIS ? last.bucket : null;
+    }
+
+    /** Takes over a bucket as a change has left it: whoever asks from now on sees at least that. */
+    public void learn(Bucket changed) {
+        remember(new Seen(changed, clock.millis()));
+    }
+
+    /** Forgets every bucket that the name meant before, except the one that it was found to mean now. */
+    private void drop(String name, String tenant, @Nullable Bucket found) {
+        for (BucketName meant : List.of(BucketName.parse(name), new BucketName(tenant, name))) {
+            if (found == null || !found.isNamed(meant)) {
+                seen.removeIf(meant.folded(), last -> last.bucket.isNamed(meant));
+            }
+        }
+    }
+
+    private void remember(Seen found) {
+        seen.merge(new BucketName(found.bucket.tenant(), found.bucket.name()).folded(), found, BucketCache::newer);
+    }
+
+    /** An answer that was overtaken by a change says nothing new. */
+    private static Seen newer(Seen known, Seen found) {
+        boolean overtaken = known.bucket.id().equals(found.bucket.id())
+                && known.bucket.settings().revision() > found.bucket.settings().revision();
+        return overtaken ? known : found;
+    }
+
+    /** The next {@link #recall} asks anew. */
+    public void forget(String qualifiedName) {
+        seen.remove(BucketName.parse(qualifiedName).folded());
+    }
+}

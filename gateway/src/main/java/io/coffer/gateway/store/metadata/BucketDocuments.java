@@ -1,0 +1,94 @@
+package io.coffer.gateway.store.metadata;
+
+import io.coffer.common.cache.BoundedCache;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketDocumentReply;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.time.Ticker;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.BucketPolicy;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Documents of buckets, fetched and parsed once for each revision. A bucket without one costs no call. Of each document the newest
+ * revision that anybody asked for is kept, also for who still knows of an older one. When the cache is full, the tenant that holds most of it gives way. Thread-safe.
+ */
+public final class BucketDocuments {
+    /** Documents kept. */
+    static final int MAX_DOCUMENTS = 10_000;
+
+    /** Bytes of the documents that are kept, as they are stored, or as they are parsed for policies, which swell most. */
+    static final long MAX_BYTES = 32L << 20;
+
+    private final MetadataService metadata;
+    private final OwnerTenants owners;
+    private final BoundedCache<Name, Kept> kept = new BoundedCache<>(
+            MAX_BYTES, one -> Math.max(one.bytes, MAX_BYTES / MAX_DOCUMENTS), Kept::owner, Ticker.SYSTEM);
+
+    private record Name(BucketId bucket, DocumentKind kind) {}
+
+    /** @param owner the name of a tenant, or the id of an account without one */
+    private record Kept(Object owner, long revision, long bytes, Object parsed) {}
+
+    public BucketDocuments(MetadataService metadata) {
+        this.metadata = metadata;
+        // The tenant only decides whose share a document is in, so an old answer is good enough.
+        this.owners = new OwnerTenants(metadata, InstantSource.fixed(Instant.EPOCH));
+    }
+
+    /** Makes of a document what its users work with. */
+    @FunctionalInterface
+    public interface Parser<T> {
+        /** @throws RequestException never, for a document that was checked before it was stored */
+        T parse(ByteBuffer content) throws RequestException;
+    }
+
+    /**
+     * The bucket's document of a kind, parsed; null when it has none.
+     *
+     * @param parser always the same for a kind
+     */
+    public <T> @Nullable T find(Bucket bucket, DocumentKind kind, Class<T> type, Parser<? extends T> parser)
+            throws RequestException {
+        long revision = bucket.settings().revisionOf(kind);
+        if (revision == 0) {
+            return null;
+        }
+        Name name = new Name(bucket.id(), kind);
+        Kept found = kept.get(name);
+        if (found == null || found.revision < revision) {
+            found = fetch(name, bucket.owner(), parser);
+        }
+        return found == null ? null : type.cast(found.parsed);
+    }
+
+    private @Nullable Kept fetch(Name name, AccountId owner, Parser<?> parser) throws RequestException {
+        BucketDocumentReply reply;
+        try {
+            reply = metadata.ask(new BucketQuery.GetBucketDocument(name.bucket, name.kind));
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
+                return null;
+            }
+            throw Refusals.toS3(e);
+        }
+        long stored = reply.content().remaining();
+        Object parsed = parser.parse(reply.content());
+        String tenant = owners.tenantOf(owner);
+        Kept fetched = new Kept(
+                tenant.isEmpty() ? owner : tenant,
+                reply.revision(),
+                parsed instanceof BucketPolicy policy ? policy.bytes() : stored,
+                parsed);
+        kept.merge(name, fetched, (known, given) -> known.revision >= given.revision ? known : given);
+        return fetched;
+    }
+}

@@ -1,0 +1,388 @@
+package io.coffer.gateway.store.metadata;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.concurrent.CoarseWait;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.RequestId;
+import io.coffer.common.metadata.BucketGroupCommand;
+import io.coffer.common.metadata.BucketGroupQuery;
+import io.coffer.common.metadata.Command;
+import io.coffer.common.metadata.KeyOrder;
+import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.SystemGroupCommand;
+import io.coffer.common.metadata.SystemGroupQuery;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketName;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.GetUsage;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.UsageReply;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.trace.Span;
+import io.coffer.common.trace.Tracing;
+import io.coffer.common.trace.Work;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Blocking calls to the metadata groups, for the request's own thread: finds the group of a key, repeats a call that found no
+ * leader inside its deadline, always under one request id, and follows a partition that has moved. Without a leader the answer is
+ * ServiceUnavailable at the deadline; under overload it is SlowDown, soon. Thread-safe.
+ */
+public final class MetadataService {
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataService.class);
+
+    /** How often a call follows a partition map that changed under it. */
+    public static final int MAX_REROUTES = 4;
+
+    /** How often a call that was turned away is repeated: load that stays after that must fall, and only clients can do that. */
+    private static final int MAX_OVERLOADED_REPEATS = 3;
+
+    /** How long a group may take to show that it has a leader. */
+    private static final Duration MOMENT = Duration.ofSeconds(2);
+
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
+    private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
+
+    private final MetadataClient client;
+    private final InstantSource births;
+    private final Supplier<RandomGenerator> random;
+    private final Duration deadline;
+    private final LongAdder repeats = new LongAdder();
+    private final LongAdder unanswered = new LongAdder();
+
+    /** Of the cluster, as last seen: it never goes down. */
+    private volatile int version = KnownVersions.FIRST;
+
+    /**
+     * @param random a source for the calling thread
+     * @param deadline how long one call may take altogether; see also {@link RequestPatience}
+     */
+    public MetadataService(
+            MetadataClient client, InstantSource clock, Supplier<RandomGenerator> random, Duration deadline) {
+        this.client = client;
+        this.births = () -> Instant.ofEpochMilli(client.birthMillis(clock.millis()));
+        this.random = random;
+        this.deadline = deadline;
+    }
+
+    /** Calls that were made again, since the start: no leader was found, or it had too much to do. */
+    public long repeats() {
+        return repeats.sum();
+    }
+
+    /** Calls that were given up, since the start. */
+    public long unanswered() {
+        return unanswered.sum();
+    }
+
+    /** The bucket that has this {@link Bucket#qualifiedName}, in a spelling that it answers to. NoSuchBucket when there is none, or not yet. */
+    public Bucket bucket(String qualifiedName) throws RequestException {
+        return bucket(qualifiedName, "");
+    }
+
+    /**
+     * The bucket that a name means in a tenant: the cluster's or the tenant's, which never both exist. NoSuchBucket.
+     *
+     * @param name may be qualified, and then says the tenant itself
+     * @param tenant empty for none
+     */
+    public Bucket bucket(String name, String tenant) throws RequestException {
+        BucketName asked = BucketName.parse(name);
+        Bucket found = find(asked);
+        if (found == null && asked.tenant().isEmpty() && !tenant.isEmpty()) {
+            found = find(new BucketName(tenant, name));
+        }
+        if (found == null) {
+            throw new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", name);
+        }
+        return found;
+    }
+
+    private @Nullable Bucket find(BucketName name) throws RequestException {
+        try {
+            Bucket bucket = ask(new BucketQuery.GetBucket(name.folded())).bucket();
+            return bucket.state() != Bucket.State.CREATING && bucket.isNamed(name) ? bucket : null;
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
+                throw Refusals.toS3(e);
+            }
+            return null;
+        }
+    }
+
+    /** The counters of a bucket's partitions. One that was split, moved or closed since the bucket was read is left out. */
+    public List<UsageReply> usage(Bucket bucket) throws RefusedException, RequestException {
+        List<UsageReply> usage = new ArrayList<>();
+        for (Partition partition : bucket.partitions()) {
+            try {
+                usage.add(ask(partition.group(), new GetUsage(ref(bucket, partition))));
+            } catch (RefusedException e) {
+                if (e.refusal() != Refusal.WRONG_PARTITION) {
+                    throw e;
+                }
+            }
+        }
+        return usage;
+    }
+
+    public <R extends Reply> R ask(SystemGroupQuery<R> query) throws RefusedException, RequestException {
+        return ask(GroupId.SYSTEM, query);
+    }
+
+    public <R extends Reply> R tell(SystemGroupCommand<R> command) throws RefusedException, RequestException {
+        return tell(GroupId.SYSTEM, command);
+    }
+
+    /** Asks the group that holds the key. */
+    public <R extends Reply> R ask(
+            Bucket bucket, String key, Function<PartitionRef, ? extends BucketGroupQuery<R>> query)
+            throws RefusedException, RequestException {
+        return routed(bucket, key, partition -> ask(partition.group(), query.apply(ref(bucket, partition))));
+    }
+
+    /** Commits a command in the group that holds the key. */
+    public <R extends Reply> R tell(
+            Bucket bucket, String key, Function<PartitionRef, ? extends BucketGroupCommand<R>> command)
+            throws RefusedException, RequestException {
+        return routed(bucket, key, partition -> tell(partition.group(), command.apply(ref(bucket, partition))));
+    }
+
+    /** Asks one group, without routing. */
+    public <R extends Reply> R ask(GroupId group, Query<R> query) throws RefusedException, RequestException {
+        return traced(query, () -> retried(group, () -> client.query(group, query)));
+    }
+
+    /** When what is made now should be born: {@link MetadataClient#birthMillis}. */
+    public InstantSource births() {
+        return births;
+    }
+
+    /** Commits a command in one group, without routing. */
+    public <R extends Reply> R tell(GroupId group, Command<R> command) throws RefusedException, RequestException {
+        RequestId request = RequestId.create(births.millis(), random.get());
+        return traced(command, () -> retried(group, () -> client.submit(group, request, command)));
+    }
+
+    /** Whether the cluster has reached a version: then it has no process that doesn't know it, and will have none. */
+    public boolean hasReached(int wanted) throws RequestException {
+        if (version < wanted) {
+            try {
+                version = ask(new ClusterQuery.GetClusterId()).version();
+            } catch (RefusedException e) {
+                throw Refusals.toS3(e);
+            }
+        }
+        return version >= wanted;
+    }
+
+    /** Which of these groups don't answer a read now, each being given a moment. */
+    public Set<GroupId> silent(Collection<GroupId> groups) throws RequestException {
+        Map<GroupId, CompletableFuture<?>> asked = new HashMap<>();
+        for (GroupId group : groups) {
+            asked.put(
+                    group,
+                    group.isSystem()
+                            ? client.query(group, new ClusterQuery.GetClusterId())
+                            : client.query(group, new ReclaimQuery.FindUnreferenced(List.of())));
+        }
+        long end = System.nanoTime() + MOMENT.toNanos();
+        Set<GroupId> silent = new HashSet<>();
+        for (Map.Entry<GroupId, CompletableFuture<?>> one : asked.entrySet()) {
+            try {
+                one.getValue().get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
+            } catch (ExecutionException | TimeoutException e) {
+                LOG.debug("metadata group {} doesn't answer", one.getKey().value(), e);
+                silent.add(one.getKey());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+            }
+        }
+        return silent;
+    }
+
+    public static PartitionRef ref(Bucket bucket, Partition partition) {
+        return new PartitionRef(bucket.id(), partition.id(), partition.epoch());
+    }
+
+    /** The partition that holds a key. */
+    public static Partition partitionOf(Bucket bucket, String key) {
+        List<Partition> partitions = bucket.partitions();
+        int low = 0;
+        int high = partitions.size() - 1;
+        while (low < high) {
+            int middle = (low + high + 1) >>> 1;
+            if (KeyOrder.compare(partitions.get(middle).startKey(), key) <= 0) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return partitions.get(low);
+    }
+
+    private <R> R routed(Bucket bucket, String key, PartitionCall<R> call) throws RefusedException, RequestException {
+        Bucket current = bucket;
+        for (int attempt = 0; ; attempt++) {
+            try {
+                return call.on(partitionOf(current, key));
+            } catch (RefusedException e) {
+                if (e.refusal() != Refusal.WRONG_PARTITION || attempt == MAX_REROUTES) {
+                    throw e;
+                }
+            }
+            current = again(bucket);
+        }
+    }
+
+    /** The same bucket with its partitions as they are now. NoSuchBucket, also if another one has its name. */
+    public Bucket again(Bucket bucket) throws RequestException {
+        Bucket found = bucket(bucket.qualifiedName());
+        if (!found.id().equals(bucket.id())) {
+            throw new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", bucket.name());
+        }
+        return found;
+    }
+
+    /** @param what names the span */
+    private static <R> R traced(Object what, MetadataCall<R> call) throws RefusedException, RequestException {
+        if (!Tracing.isOn()) {
+            return call.run();
+        }
+        Span span = Tracing.call("metadata " + what.getClass().getSimpleName());
+        try (Work.Scope scope = Work.current().in(span).enter()) {
+            return call.run();
+        } catch (RefusedException e) {
+            span.put("error.type", e.refusal().name());
+            throw e;
+        } catch (RequestException e) {
+            span.fail(e.error().code());
+            throw e;
+        } finally {
+            span.end();
+        }
+    }
+
+    private <R> R retried(GroupId group, Supplier<CompletableFuture<R>> call)
+            throws RefusedException, RequestException {
+        Duration patience = RequestPatience.of(deadline);
+        long start = System.nanoTime();
+        Duration pause = FIRST_PAUSE;
+        int turnedAway = 0;
+        boolean inDoubt = false;
+        while (true) {
+            Duration left = patience.minusNanos(System.nanoTime() - start);
+            try {
+                R reply = await(call.get(), left);
+                RequestPatience.restore();
+                return reply;
+            } catch (RefusedException e) {
+                if (e.refusal() == Refusal.NODE_REMOVED) {
+                    // This gateway is about to end, and the client should try another one.
+                    throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+                }
+                if (inDoubt && e.refusal().leavesEarlierAttemptsInDoubt()) {
+                    throw Refusals.toS3(e);
+                }
+                // A bucket group reaches the cluster's version a moment after the system group.
+                boolean catchingUp = e.refusal() == Refusal.VERSION_TOO_LOW && !group.isSystem();
+                if (!catchingUp || left.minus(pause).isNegative()) {
+                    throw e.refusal() == Refusal.NO_SPACE && client.isOfOneProcess() ? e.untilHelped() : e;
+                }
+            } catch (MetadataUnavailableException e) {
+                boolean late = left.minus(pause).isNegative();
+                switch (e.reason()) {
+                    case OVERLOADED -> {
+                        turnedAway++;
+                        if (late || turnedAway > MAX_OVERLOADED_REPEATS) {
+                            unanswered.increment();
+                            throw new RequestException(RequestError.SLOW_DOWN);
+                        }
+                    }
+                    case NO_ANSWER, NOT_LEADER, NOT_HERE -> {
+                        inDoubt = true;
+                        if (late) {
+                            unanswered.increment();
+                            RequestPatience.exhaust();
+                            LOG.warn("metadata unavailable for {}: {}", patience, e.getMessage());
+                            throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+                        }
+                    }
+                }
+            }
+            repeats.increment();
+            pause(pause);
+            pause = pause.multipliedBy(2);
+            if (pause.compareTo(LONGEST_PAUSE) > 0) {
+                pause = LONGEST_PAUSE;
+            }
+        }
+    }
+
+    private static <R> R await(CompletableFuture<R> future, Duration left)
+            throws RefusedException, MetadataUnavailableException, RequestException {
+        try {
+            return CoarseWait.get(future, Math.max(1, left.toNanos()));
+        } catch (ExecutionException e) {
+            switch (e.getCause()) {
+                case RefusedException refused -> throw refused;
+                case MetadataUnavailableException unavailable -> throw unavailable;
+                case null, default ->
+                    throw new IllegalStateException("a metadata call failed with a bug", e.getCause());
+            }
+        } catch (TimeoutException e) {
+            throw new MetadataUnavailableException("no answer in time", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+        }
+    }
+
+    private static void pause(Duration pause) throws RequestException {
+        try {
+            Thread.sleep(pause);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+        }
+    }
+
+    @FunctionalInterface
+    private interface MetadataCall<R> {
+        R run() throws RefusedException, RequestException;
+    }
+
+    @FunctionalInterface
+    private interface PartitionCall<R> {
+        R on(Partition partition) throws RefusedException, RequestException;
+    }
+}

@@ -1,0 +1,121 @@
+package io.coffer.gateway.store.metadata;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.core.error.RequestException;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The protection policies as a gateway sees them when buckets and policies are made. Thread-safe. */
+public final class Protections {
+    private static final Logger LOG = LoggerFactory.getLogger(Protections.class);
+
+    /** Metaservers look for missing volumes every two seconds. */
+    public static final Duration VOLUME_PATIENCE = Duration.ofSeconds(10);
+
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    private final MetadataService metadata;
+    private final ClusterMapCache maps;
+    private final String configured;
+    private final Duration patience;
+
+    /**
+     * @param configured the policy of buckets that have none of their own
+     * @param patience how long {@link #awaitVolumes} waits at most
+     */
+    public Protections(MetadataService metadata, ClusterMapCache maps, String configured, Duration patience) {
+        this.metadata = metadata;
+        this.maps = maps;
+        this.configured = configured;
+        this.patience = patience;
+    }
+
+    /** The name of the policy that the store is configured with. */
+    public String configured() {
+        return configured;
+    }
+
+    /** The name of the policy under which a bucket's objects are stored. */
+    public String nameOf(Bucket bucket) {
+        return bucket.policy().isEmpty() ? configured : bucket.policy();
+    }
+
+    /** Whether the cluster has the version from which policies can be made and chosen. */
+    public boolean areOffered() throws RequestException {
+        return metadata.hasReached(KnownVersions.ERASURE_CODES);
+    }
+
+    /** The cluster map as it is now, with a policy that another gateway has just made. */
+    public ClusterMap currentMap() throws RequestException {
+        return maps.refresh();
+    }
+
+    /** Says what the cluster is too small for; empty if it can keep the policy. */
+    public static Optional<String> lacks(ClusterMap map, ProtectionPolicy policy) {
+        FailureDomains domains = new FailureDomains(map);
+        return policy.kinds().stream()
+                .flatMap(kind -> domains.lacks(kind).stream())
+                .findFirst();
+    }
+
+    /**
+     * Says why a policy can't be chosen; empty if it can. A policy that is in use already can be chosen while disks are missing, as its
+     * buckets are written to meanwhile, too.
+     */
+    public Optional<String> obstacle(ClusterMap map, ProtectionPolicy policy) {
+        boolean isInUse =
+                map.policies().containsKey(policy.name()) || policy.name().equals(configured);
+        return isInUse ? Optional.empty() : lacks(map, policy);
+    }
+
+    /**
+     * Waits until a policy has volumes of each of its kinds, so that the first write after this call finds one. It doesn't wait for what the
+     * cluster is too small for, and never fails: the policy exists, and writes are told to come again until it has volumes.
+     */
+    public void awaitVolumes(String name) {
+        long start = System.nanoTime();
+        try {
+            ClusterMap map = maps.get();
+            if (!isSettled(map, name)) {
+                map = maps.refresh();
+            }
+            while (map.policy(name).isPresent() && !isSettled(map, name)) {
+                if (System.nanoTime() - start >= patience.toNanos()) {
+                    LOG.warn("protection policy {} has no volumes yet", name);
+                    return;
+                }
+                Thread.sleep(POLL);
+                map = maps.refresh();
+            }
+        } catch (RequestException e) {
+            LOG.warn("can't tell whether protection policy {} has volumes: {}", name, e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static boolean isSettled(ClusterMap map, String name) {
+        return map.policy(name)
+                .filter(policy -> policy.kinds().stream()
+                        .allMatch(kind -> openVolumes(map, kind) > 0
+                                || new FailureDomains(map).lacks(kind).isPresent()))
+                .isPresent();
+    }
+
+    /** The number of volumes of a kind that take new extents. */
+    public static long openVolumes(ClusterMap map, VolumeKind kind) {
+        String text = kind.toString();
+        return map.volumes().values().stream()
+                .filter(volume ->
+                        volume.state() == Volume.State.OPEN && volume.policy().equals(text))
+                .count();
+    }
+}

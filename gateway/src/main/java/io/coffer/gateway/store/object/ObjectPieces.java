@@ -1,0 +1,200 @@
+package io.coffer.gateway.store.object;
+
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.extent.ExtentRange;
+import io.coffer.gateway.store.payload.DataKeys;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Walks the runs of an object and gives their bytes piece by piece. It asks for more runs when it knows only some. Used by one thread. */
+final class ObjectPieces implements AutoCloseable {
+    private final long length;
+    private final MoreRuns more;
+    private final ReadAhead ahead;
+    private final @Nullable SealedReads sealed;
+    private final CompressedReads compressed = new CompressedReads();
+
+    /** Null unless the pieces go to a client, which may keep them for long. */
+    private final @Nullable DownloadBuffers lending;
+
+    private List<DataRun> runs;
+    private int nextRun;
+    private long inRun;
+    private long done;
+
+    /** Asks the metadata for the runs that follow so many bytes of the read. */
+    @FunctionalInterface
+    interface MoreRuns {
+        List<DataRun> after(long bytes) throws RefusedException, RequestException;
+    }
+
+    ObjectPieces(
+            ObjectReply found,
+            MoreRuns more,
+            ReadAhead ahead,
+            @Nullable DataKeys keys,
+            @Nullable DownloadBuffers lending) {
+        this.length = found.length();
+        this.runs = found.runs();
+        this.more = more;
+        this.ahead = ahead;
+        this.sealed = keys == null ? null : new SealedReads(keys);
+        this.lending = lending;
+    }
+
+    boolean atEnd() {
+        return done == length;
+    }
+
+    /** The next piece, or null at the end. */
+    @Nullable
+    Piece next() throws RequestException, IOException {
+        if (atEnd()) {
+            return null;
+        }
+        if (nextRun == runs.size()) {
+            askForRuns();
+        }
+        DataRun run = runs.get(nextRun);
+        Piece piece;
+        try {
+            piece = read(run);
+        } catch (IOException e) {
+            // During a long download a stand-in may have been coded, and its copies deleted.
+            if (!(run instanceof DataRun.ExtentRun(ExtentSlice slice)) || slice.standsInFor() == null) {
+                throw e;
+            }
+            askForRuns();
+            run = runs.getFirst();
+            piece = read(run);
+        }
+        int bytes = piece.bytes().remaining();
+        done += bytes;
+        inRun += bytes;
+        if (inRun == run.length()) {
+            nextRun++;
+            inRun = 0;
+        }
+        return piece;
+    }
+
+    private Piece read(DataRun run) throws RequestException, IOException {
+        return switch (run) {
+            case DataRun.InlineRun inline ->
+                new Piece.Inline(inline.seal().isNone() ? inline.bytes().duplicate() : sealed().read(inline));
+            case DataRun.ExtentRun(ExtentSlice slice) -> new Piece.Pooled(read(slice));
+        };
+    }
+
+    private PooledBuffer read(ExtentSlice slice) throws RequestException, IOException {
+        int most = lending == null ? BufferPool.DEFAULT_DATA_BYTES : lending.readBytes();
+        PooledBuffer buffer = slice.isCompressed()
+                ? compressed.read(slice, inRun, most, this::read)
+                : read(PieceLayout.at(slice, inRun, most, hasTags(slice)));
+        if (lending != null) {
+            // What may not be sent now is read again.
+            ByteBuffer bytes = buffer.buffer();
+            bytes.limit(bytes.position() + Math.min(bytes.remaining(), lending.sentBytes()));
+        }
+        return buffer;
+    }
+
+    private boolean hasTags(ExtentSlice slice) {
+        return sealed != null && sealed.hasTags(slice.isCompressed() ? CompressedReads.stored(slice) : slice);
+    }
+
+    private PooledBuffer read(ExtentSlice stored, long start, int length) throws RequestException, IOException {
+        return read(PieceLayout.of(stored, start, length, hasTags(stored)));
+    }
+
+    /** A buffer with the piece, decrypted. */
+    private PooledBuffer read(PieceLayout piece) throws RequestException, IOException {
+        ExtentSlice slice = piece.stored().of();
+        if (piece.tags() != null) {
+            try (PooledBuffer tags = read(piece.tags())) {
+                sealed().keepTags(slice, tags.buffer());
+            }
+        }
+        PooledBuffer buffer = read(piece.stored());
+        boolean ready = false;
+        try {
+            if (!slice.seal().isNone()) {
+                sealed().open(piece, buffer.buffer());
+            }
+            ready = true;
+            return buffer;
+        } finally {
+            if (!ready) {
+                buffer.close();
+            }
+        }
+    }
+
+    private PooledBuffer read(ExtentRange range) throws RequestException, IOException {
+        try {
+            return ahead.read(range, this::plan, done > 0);
+        } catch (ChunkException e) {
+            throw new IOException("extent " + range.of().extent() + ": " + e.error() + " " + e.getMessage(), e);
+        }
+    }
+
+    /** About {@code count} ranges in the order in which they will be read, from the current piece on, as far as the runs are known. */
+    private List<ExtentRange> plan(int count) {
+        List<ExtentRange> ranges = new ArrayList<>();
+        for (int i = nextRun; i < runs.size() && ranges.size() < count; i++) {
+            if (runs.get(i) instanceof DataRun.ExtentRun(ExtentSlice slice)) {
+                boolean hasTags = i == nextRun && hasTags(slice);
+                long offset = i == nextRun ? inRun : 0;
+                if (slice.isCompressed()) {
+                    if (!compressed.plan(slice, offset, hasTags, ranges, count)) {
+                        break;
+                    }
+                    continue;
+                }
+                while (offset < slice.length() && ranges.size() < count) {
+                    PieceLayout piece = PieceLayout.at(slice, offset, BufferPool.DEFAULT_DATA_BYTES, hasTags);
+                    piece.addTo(ranges);
+                    hasTags |= piece.tags() != null;
+                    offset += piece.length();
+                }
+            }
+        }
+        return ranges;
+    }
+
+    private SealedReads sealed() throws IOException {
+        if (sealed == null) {
+            throw new IOException("encrypted bytes in an object that isn't encrypted");
+        }
+        return sealed;
+    }
+
+    private void askForRuns() throws RequestException, IOException {
+        try {
+            runs = more.after(done);
+        } catch (RefusedException e) {
+            throw new IOException("the object was deleted and reclaimed while it was being read", e);
+        }
+        nextRun = 0;
+        inRun = 0;
+        if (runs.isEmpty()) {
+            throw new IOException("the object has fewer bytes than its size");
+        }
+    }
+
+    /** Gives back what was read ahead. */
+    @Override
+    public void close() {
+        ahead.drop();
+    }
+}

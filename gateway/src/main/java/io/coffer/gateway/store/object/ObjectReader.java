@@ -1,0 +1,117 @@
+package io.coffer.gateway.store.object;
+
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.time.Ticker;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.store.extent.ChunkPlaces;
+import io.coffer.gateway.store.extent.ExtentReader;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.payload.DataKeys;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends an object's bytes: the first piece is read before the answer begins, so that an object that can't be read gets an error
+ * and not a broken connection. Thread-safe.
+ */
+public final class ObjectReader {
+    private static final Logger LOG = LoggerFactory.getLogger(ObjectReader.class);
+
+    private final MetadataService metadata;
+    private final ExtentReader extents;
+    private final DownloadBuffers buffers;
+    private final ReadAheadShare share;
+
+    public ObjectReader(MetadataService metadata, ChunkPlaces places, BufferPool buffers) {
+        this(metadata, places, buffers, Ticker.SYSTEM);
+    }
+
+    ObjectReader(MetadataService metadata, ChunkPlaces places, BufferPool buffers, Ticker ticker) {
+        this.share = new ReadAheadShare(buffers, ticker);
+        this.metadata = metadata;
+        this.extents = new ExtentReader(places, buffers);
+        this.buffers = new DownloadBuffers(buffers);
+    }
+
+    /** Reads of which another copy was asked because the first was slow, since the start. */
+    public long hedges() {
+        return extents.hedges();
+    }
+
+    /** Copies that could not be read, since the start. */
+    public long failedCopies() {
+        return extents.failures();
+    }
+
+    /** Bytes of coded extents that were rebuilt from other chunks, since the start. */
+    public long rebuiltBytes() {
+        return extents.rebuiltBytes();
+    }
+
+    ExtentReader extents() {
+        return extents;
+    }
+
+    /** Whether slow downloads hold so many buffers that others have to do with few. */
+    public boolean isShortOfBuffers() {
+        return buffers.isShort();
+    }
+
+    /**
+     * The bytes that {@code found} covers, with their first piece read already.
+     *
+     * @param keys of encrypted bytes; null where nothing is encrypted
+     * @throws RequestException SlowDown when no buffer is free, InternalError when the bytes can't be read anywhere
+     */
+    public S3Response.Body body(Bucket bucket, String key, ObjectReply found, @Nullable DataKeys keys)
+            throws RequestException {
+        if (buffers.isCrowded()) {
+            throw new RequestException(RequestError.SLOW_DOWN);
+        }
+        try {
+            return new StreamedBody(pieces(bucket, key, found, keys, buffers), buffers);
+        } catch (IOException e) {
+            boolean later = e.getCause() instanceof ChunkException chunk && isTemporary(chunk.error());
+            LOG.error(
+                    "object {}/{} can't be read{}: {}",
+                    bucket.qualifiedName(),
+                    key,
+                    later ? " now" : "",
+                    e.getMessage());
+            throw new RequestException(later ? RequestError.SLOW_DOWN : RequestError.INTERNAL_ERROR);
+        }
+    }
+
+    private static boolean isTemporary(ChunkError error) {
+        return error == ChunkError.UNAVAILABLE || error == ChunkError.OVERLOADED || error == ChunkError.STALE_EPOCH;
+    }
+
+    /** The bytes that {@code found} covers, to be stored again or looked at; close it. */
+    SourceBody source(Bucket bucket, String key, ObjectReply found, @Nullable DataKeys keys) {
+        return new SourceBody(pieces(bucket, key, found, keys, null), found.length());
+    }
+
+    private ObjectPieces pieces(
+            Bucket bucket, String key, ObjectReply found, @Nullable DataKeys keys, @Nullable DownloadBuffers lending) {
+        ObjectPieces.MoreRuns more = done -> metadata.ask(
+                        bucket,
+                        key,
+                        partition -> new ObjectQuery.ReadRuns(
+                                partition,
+                                key,
+                                found.version().version(),
+                                found.offset() + done,
+                                found.length() - done))
+                .runs();
+        return new ObjectPieces(found, more, new ReadAhead(extents, share), keys, lending);
+    }
+}

@@ -1,0 +1,226 @@
+package io.coffer.gateway.store.object;
+
+import io.coffer.common.chunk.ChunkDescriptor;
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.compression.Compressor;
+import io.coffer.gateway.store.extent.ChunkPlaces;
+import io.coffer.gateway.store.extent.ExtentPlacer;
+import io.coffer.gateway.store.extent.ExtentReader;
+import io.coffer.gateway.store.extent.StandInCoder;
+import io.coffer.gateway.store.metadata.DegradedWrites;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.payload.BodySealer;
+import io.coffer.gateway.store.payload.ObjectBody;
+import io.coffer.gateway.store.payload.SealedLayout;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes a body durable: inlined when it is small, else cut into extents, each written to all members of a volume. Hashes the
+ * bytes as they pass, and compresses and seals them if asked. Thread-safe. It runs on the request's thread and holds no memory beyond the buffer that the
+ * body lends, the parity of one row, and one extent while that is being compressed.
+ */
+public final class ObjectWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(ObjectWriter.class);
+
+    private final ExtentPlacer placer;
+    private final ExtentReader reader;
+    private final Settings settings;
+    private final Compressor compressor;
+    private final LongAdder standIns = new LongAdder();
+
+    /**
+     * @param inlineLimit the longest body that goes into metadata, in bytes
+     * @param extentLimit the longest extent, in bytes
+     * @param defaultPolicy the protection policy of buckets that name none
+     */
+    public record Settings(int inlineLimit, long extentLimit, String defaultPolicy) {
+        public Settings {
+            if (extentLimit < 1 || extentLimit > ChunkDescriptor.MAX_LENGTH) {
+                throw new IllegalArgumentException("extent limit out of range: " + extentLimit);
+            }
+        }
+    }
+
+    public ObjectWriter(
+            ChunkPlaces places,
+            ObjectReader reader,
+            DegradedWrites degraded,
+            InstantSource clock,
+            Supplier<RandomGenerator> random,
+            Settings settings) {
+        this(places, reader, degraded, clock, random, settings, new Compressor());
+    }
+
+    ObjectWriter(
+            ChunkPlaces places,
+            ObjectReader reader,
+            DegradedWrites degraded,
+            InstantSource clock,
+            Supplier<RandomGenerator> random,
+            Settings settings,
+            Compressor compressor) {
+        this.placer = new ExtentPlacer(places, degraded, clock, random);
+        this.reader = reader.extents();
+        this.settings = settings;
+        this.compressor = compressor;
+    }
+
+    /** Stores a body that is neither compressed nor encrypted. */
+    public StoredBody write(Bucket bucket, String key, ObjectBody body, Consumer<ByteBuffer> digests)
+            throws RequestException, IOException {
+        return write(bucket, key, body, digests, null);
+    }
+
+    /** Stores a body that isn't compressed. */
+    public StoredBody write(
+            Bucket bucket, String key, ObjectBody body, Consumer<ByteBuffer> digests, @Nullable BodySealer sealer)
+            throws RequestException, IOException {
+        return write(bucket, key, body, digests, sealer, false);
+    }
+
+    /**
+     * Reads the body to its verified end and stores it.
+     *
+     * @param digests is shown every byte, in order and as it came; must not keep the buffer
+     * @param sealer encrypts the bytes; null to store them as they are
+     * @param compress whether to compress the extents that gain by it, as {@link Compressibility} decides
+     *
+     * @throws RequestException the body's own refusal, or SlowDown when no volume takes it; nothing is left behind
+     */
+    public StoredBody write(
+            Bucket bucket,
+            String key,
+            ObjectBody body,
+            Consumer<ByteBuffer> digests,
+            @Nullable BodySealer sealer,
+            boolean compress)
+            throws RequestException, IOException {
+        long length = body.length();
+        if (length < 0) {
+            throw new RequestException(RequestError.MISSING_CONTENT_LENGTH);
+        }
+        return length == 0 || length <= settings.inlineLimit() && mayInline(bucket)
+                ? inline(body, (int) length, digests, sealer)
+                : extents(bucket, key, body, digests, sealer, compress);
+    }
+
+    /** Extents that were written again to another volume because a member failed, since the start. */
+    public long reroutes() {
+        return placer.moves();
+    }
+
+    /** Extents that were kept as copies because no coded volume took them, since the start. */
+    public long standIns() {
+        return standIns.sum();
+    }
+
+    public Compressor.Figures compression() {
+        return compressor.figures();
+    }
+
+    /** A coder of stand-ins that shares this writer's memory and what it knows of the members. */
+    public StandInCoder standInCoder(MetadataService metadata) {
+        return new StandInCoder(metadata, placer, reader);
+    }
+
+    /** The protection policy under which a bucket's bytes are stored. */
+    public String policyOf(Bucket bucket) {
+        return bucket.policy().isEmpty() ? settings.defaultPolicy() : bucket.policy();
+    }
+
+    /** Metaservers are in any site, so bytes that must stay in some sites are never inlined. Nor are those of a policy that isn't known. */
+    private boolean mayInline(Bucket bucket) throws RequestException {
+        try {
+            return bucket.policy().isEmpty()
+                    || placer.policy(bucket.policy()).sites().isAny();
+        } catch (ChunkException e) {
+            return false;
+        }
+    }
+
+    private static StoredBody inline(
+            ObjectBody body, int length, Consumer<ByteBuffer> digests, @Nullable BodySealer sealer)
+            throws RequestException, IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(length);
+        for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
+            digests.accept(piece.duplicate());
+            bytes.put(piece);
+        }
+        bytes.flip();
+        Payload payload = sealer == null || !bytes.hasRemaining()
+                ? new Payload.Inline(bytes)
+                : sealed(bytes.duplicate(), sealer.run(bytes.remaining()));
+        return new StoredBody(bytes.remaining(), payload, () -> {}, sealer);
+    }
+
+    private static Payload sealed(ByteBuffer bytes, BodySealer.Run run) {
+        ByteBuffer sealed = ByteBuffer.allocate((int) SealedLayout.sealedLength(bytes.remaining()));
+        for (ByteBuffer block = run.next(bytes); block != null; block = run.next(bytes)) {
+            sealed.put(block);
+        }
+        sealed.put(run.tags());
+        return new Payload.Inline(sealed.flip(), run.seal());
+    }
+
+    private StoredBody extents(
+            Bucket bucket,
+            String key,
+            ObjectBody body,
+            Consumer<ByteBuffer> digests,
+            @Nullable BodySealer sealer,
+            boolean compress)
+            throws RequestException, IOException {
+        long length = body.length();
+        GroupId owner = MetadataService.partitionOf(bucket, key).group();
+        ExtentSequence extents =
+                new ExtentSequence(placer, reader, policyOf(bucket), owner, settings.extentLimit(), sealer);
+        boolean done = false;
+        try (extents;
+                BodyCutter cutter = new BodyCutter(extents, length, compress ? compressor : null)) {
+            for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
+                digests.accept(piece.duplicate());
+                cutter.write(piece);
+            }
+            if (body.mayBeShorter()) {
+                cutter.endEarly();
+            }
+            extents.awaitAllBut(0);
+            Payload payload = payload(extents.slices());
+            done = true;
+            return new StoredBody(cutter.written(), payload, extents::discard, sealer);
+        } catch (ChunkException e) {
+            LOG.warn("a write of {} bytes to bucket {} failed: {}", length, bucket.qualifiedName(), e.getMessage());
+            // SDKs come back for SlowDown by themselves; for a full disk somebody has to do something.
+            throw new RequestException(
+                    e.error() == ChunkError.DISK_FULL ? RequestError.INSUFFICIENT_STORAGE : RequestError.SLOW_DOWN);
+        } finally {
+            if (!done) {
+                extents.discard();
+            }
+        }
+    }
+
+    private Payload payload(List<ExtentSlice> slices) {
+        for (ExtentSlice slice : slices) {
+            standIns.add(slice.standsInFor() == null ? 0 : 1);
+        }
+        return slices.isEmpty() ? new Payload.Inline(ByteBuffer.allocate(0)) : new Payload.Extents(slices);
+    }
+}

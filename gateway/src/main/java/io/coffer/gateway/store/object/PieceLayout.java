@@ -1,0 +1,67 @@
+package io.coffer.gateway.store.object;
+
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.gateway.store.extent.ExtentRange;
+import io.coffer.gateway.store.payload.SealedLayout;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What has to be read of an extent for one piece of an object. A piece ends on a multiple of a buffer's size inside the extent, where reads are
+ * cheapest. An encrypted piece is read in whole blocks. The tags of its slice come with it where they fit into the same buffer, and otherwise
+ * in a read of their own before the slice's first piece.
+ *
+ * @param start of the piece in the extent
+ * @param length of the piece
+ * @param stored the range that holds the piece
+ * @param tags the range to be read before it, if any
+ */
+record PieceLayout(
+        long start,
+        int length,
+        ExtentRange stored,
+        @Nullable ExtentRange tags) {
+    private static final int BLOCK = SealedLayout.BLOCK_BYTES;
+    private static final int TAG = SealedLayout.TAG_BYTES;
+    private static final int FULL = BufferPool.DEFAULT_DATA_BYTES;
+
+    /**
+     * The piece at {@code offset} inside the slice.
+     *
+     * @param most bytes of the piece
+     * @param hasTags whether the slice's tags were read already
+     */
+    static PieceLayout at(ExtentSlice slice, long offset, int most, boolean hasTags) {
+        long start = slice.offset() + offset;
+        int length = (int) Math.min(Math.min(FULL - start % FULL, most), slice.length() - offset);
+        return of(slice, start, length, hasTags);
+    }
+
+    /** The piece with exactly these bytes of the extent. If they are encrypted, the blocks that they touch must fit into a buffer. */
+    static PieceLayout of(ExtentSlice slice, long start, int length, boolean hasTags) {
+        if (slice.seal().isNone()) {
+            return new PieceLayout(start, length, new ExtentRange(slice, start, length), null);
+        }
+        long openLength = SealedLayout.openLength(slice.extentLength());
+        long from = start - start % BLOCK;
+        long to = Math.min(openLength, Math.ceilDiv(start + length, BLOCK) * BLOCK);
+        ExtentRange tags = null;
+        if (!hasTags && to == openLength && slice.extentLength() - from <= BufferPool.DEFAULT_BUFFER_BYTES) {
+            to = slice.extentLength();
+        } else if (!hasTags) {
+            long first = slice.offset() / BLOCK;
+            int count = (int) (Math.ceilDiv(slice.offset() + slice.length(), BLOCK) - first);
+            tags = new ExtentRange(slice, openLength + first * TAG, count * TAG);
+        }
+        return new PieceLayout(start, length, new ExtentRange(slice, from, (int) (to - from)), tags);
+    }
+
+    /** Adds the ranges to be read for this piece, in their order. */
+    void addTo(List<ExtentRange> ranges) {
+        if (tags != null) {
+            ranges.add(tags);
+        }
+        ranges.add(stored);
+    }
+}

@@ -1,0 +1,236 @@
+package io.coffer.gateway.store.object;
+
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.trace.Work;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.extent.ExtentRange;
+import io.coffer.gateway.store.extent.ExtentReader;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the ranges of one transfer, and asks for the next few early as long as they come from other processes. What this host has at hand is read
+ * on the caller's thread.
+ *
+ * <p>Nothing depends on a range that was asked for early. If its read fails, if it was dropped, or if the caller wants another one, the caller
+ * reads for itself and meets any error there. One thread reads; any thread may call {@link #drop}.
+ */
+final class ReadAhead {
+    private static final Logger LOG = LoggerFactory.getLogger(ReadAhead.class);
+
+    /** Ranges that are asked for beyond the current one. The cells of a row that is read as a whole may exceed it. */
+    static final int DEPTH = 4;
+
+    /** Ranges that are planned: enough to see a whole row of the widest code behind those. */
+    private static final int PLANNED = DEPTH + 1 + ProtectionScheme.MAX_DATA;
+
+    private final ExtentReader extents;
+    private final ReadAheadShare share;
+
+    /** In the order of the plan. Each has one place of the share. Guarded by this. */
+    private final Deque<Early> queue = new ArrayDeque<>(0);
+
+    private volatile long lastReadNanos;
+
+    /**
+     * A range that was asked for early.
+     *
+     * @param bytes completes with null if they could not be read
+     * @param travels whether another process was asked
+     */
+    private record Early(ExtentRange range, CompletableFuture<@Nullable PooledBuffer> bytes, boolean travels) {}
+
+    ReadAhead(ExtentReader extents, ReadAheadShare share) {
+        this.extents = extents;
+        this.share = share;
+    }
+
+    /**
+     * A buffer with the range.
+     *
+     * @param plan gives about so many ranges in the order in which they will be read, beginning with this one
+     * @param underWay false for the first piece of a transfer, which is read alone: it may show that the others are at hand
+     */
+    PooledBuffer read(ExtentRange range, IntFunction<List<ExtentRange>> plan, boolean underWay)
+            throws ChunkException, RequestException {
+        Early early = take(range);
+        PooledBuffer buffer = early == null ? extents.readNearby(range) : null;
+        if (buffer == null) {
+            buffer = fetch(range, early, plan, underWay);
+        }
+        lastReadNanos = share.nanos();
+        share.yieldIfShort();
+        return buffer;
+    }
+
+    private PooledBuffer fetch(
+            ExtentRange range, @Nullable Early asked, IntFunction<List<ExtentRange>> plan, boolean underWay)
+            throws ChunkException, RequestException {
+        Early early = asked;
+        boolean planned = false;
+        try {
+            List<ExtentRange> ranges = plan.apply(PLANNED);
+            // A reader that is short of buffers asks for less than was planned, and a slow one would only hold them.
+            if (ranges.size() > 1 && ranges.getFirst().equals(range) && !(underWay && isStalled())) {
+                lastReadNanos = share.nanos();
+                if (early == null && startRow(ranges) > 0) {
+                    early = take(range);
+                }
+                if (underWay && (early == null || early.travels() || anyTravels())) {
+                    fill(ranges.subList(1, ranges.size()));
+                }
+            }
+            planned = true;
+        } finally {
+            if (!planned && early != null) {
+                discard(early);
+            }
+        }
+        PooledBuffer buffer = early == null ? null : await(early);
+        return buffer != null ? buffer : extents.read(range);
+    }
+
+    /** Asks for those of the following ranges that are not in the queue yet, as far as the share allows. */
+    private void fill(List<ExtentRange> following) throws RequestException {
+        int next = queued();
+        while (next < Math.min(DEPTH, following.size())) {
+            int cells = startRow(following.subList(next, following.size()));
+            if (cells == 0 && !startOne(following.get(next))) {
+                return;
+            }
+            next += Math.max(1, cells);
+        }
+    }
+
+    /** If the ranges begin with a row that is best read as a whole, starts that and returns the number of its cells; otherwise 0. */
+    private int startRow(List<ExtentRange> ranges) throws RequestException {
+        int cells = extents.together(ranges);
+        if (cells == 1 || !share.tryTake(cells)) {
+            return 0;
+        }
+        start(ranges.subList(0, cells), () -> extents.readRow(ranges.getFirst()));
+        return cells;
+    }
+
+    private boolean startOne(ExtentRange range) throws RequestException {
+        if (!share.tryTake(1)) {
+            return false;
+        }
+        PooledBuffer cached;
+        try {
+            cached = extents.readCached(range);
+        } catch (RequestException | RuntimeException e) {
+            share.giveBack();
+            throw e;
+        }
+        if (cached != null) {
+            add(new Early(range, CompletableFuture.completedFuture(cached), false));
+        } else {
+            start(List.of(range), () -> List.of(extents.read(range)));
+        }
+        return true;
+    }
+
+    /** Gives a buffer for each of some ranges. */
+    @FunctionalInterface
+    private interface Read {
+        List<PooledBuffer> run() throws ChunkException, RequestException, InterruptedException;
+    }
+
+    private void start(List<ExtentRange> ranges, Read read) {
+        List<Early> started = new ArrayList<>(ranges.size());
+        for (ExtentRange range : ranges) {
+            started.add(new Early(range, new CompletableFuture<>(), true));
+        }
+        started.forEach(this::add);
+        Work work = Work.current();
+        Thread.ofVirtual().name("read ahead").start(() -> {
+            List<PooledBuffer> buffers = List.of();
+            try (Work.Scope scope = work.enter()) {
+                buffers = read.run();
+            } catch (ChunkException | RequestException | InterruptedException e) {
+                LOG.debug("{} could not be read ahead: {}", ranges.getFirst(), e.getMessage());
+            } finally {
+                for (int i = 0; i < started.size(); i++) {
+                    started.get(i).bytes().complete(buffers.isEmpty() ? null : buffers.get(i));
+                }
+            }
+        });
+    }
+
+    /** Needs no deadline, because the read has its own. */
+    private @Nullable PooledBuffer await(Early early) throws RequestException {
+        try {
+            PooledBuffer buffer = early.bytes().get();
+            share.giveBack();
+            return buffer;
+        } catch (InterruptedException e) {
+            discard(early);
+            Thread.currentThread().interrupt();
+            throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a failed read completes with null", e);
+        }
+    }
+
+    private synchronized void add(Early early) {
+        if (queue.isEmpty()) {
+            share.enter(this);
+        }
+        queue.add(early);
+    }
+
+    /** Takes the range off the head of the queue. If the queue begins with another one, the plan was wrong and is dropped. */
+    private synchronized @Nullable Early take(ExtentRange range) {
+        if (queue.isEmpty() || !queue.getFirst().range().equals(range)) {
+            drop();
+            return null;
+        }
+        if (queue.size() == 1) {
+            share.leave(this);
+        }
+        return queue.remove();
+    }
+
+    private synchronized int queued() {
+        return queue.size();
+    }
+
+    private synchronized boolean anyTravels() {
+        return queue.stream().anyMatch(Early::travels);
+    }
+
+    /** Whether the transfer has not read anything for so long that reading ahead does not help it. */
+    boolean isStalled() {
+        return share.nanos() - lastReadNanos > ReadAheadShare.STALL.toNanos();
+    }
+
+    /** Gives back all buffers that were read ahead; those of reads under way follow when these end. */
+    synchronized void drop() {
+        if (!queue.isEmpty()) {
+            queue.forEach(this::discard);
+            queue.clear();
+            share.leave(this);
+        }
+    }
+
+    private void discard(Early early) {
+        var _ = early.bytes().thenAccept(buffer -> {
+            if (buffer != null) {
+                buffer.close();
+            }
+            share.giveBack();
+        });
+    }
+}

@@ -1,0 +1,88 @@
+package io.coffer.gateway.store.placement;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.Spread;
+import io.coffer.common.cluster.VolumeKind;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/**
+ * How many bytes of large objects a protection policy has room for. Every member of a volume stores the same amount, a disk has one member of a
+ * volume at most, and a failure domain only as many as the rule allows. So a disk or a domain that is much larger than the others can't be filled.
+ *
+ * @param total of disks that work
+ * @param free of those that take writes
+ */
+public record UsableSpace(long total, long free) {
+    private static final UsableSpace NONE = new UsableSpace(0, 0);
+
+    /** Of the policy with this name. While so many disks are missing that its code can't be written, it is the room for the copies that stand in. */
+    public static UsableSpace of(ClusterMap map, String policy) {
+        Optional<ProtectionPolicy> found = map.policy(policy);
+        if (found.isEmpty()) {
+            return NONE;
+        }
+        FailureDomains domains = new FailureDomains(map);
+        VolumeKind large = found.get().kindFor(Long.MAX_VALUE);
+        UsableSpace space = of(domains, large);
+        return space.total > 0
+                ? space
+                : found.get()
+                        .standInFor(large)
+                        .map(copies -> of(domains, copies))
+                        .orElse(NONE);
+    }
+
+    /** Of one kind of volume. Volumes that lack members count as long as they have their write quorum. */
+    public static UsableSpace of(FailureDomains domains, VolumeKind kind) {
+        Spread spread = domains.spread(kind);
+        List<Disk> disks = domains.within(kind.sites()).serving();
+        int members = Math.min(
+                kind.scheme().width(),
+                domains.room(
+                        spread.level(),
+                        spread.most(),
+                        disks.stream().map(Disk::id).toList()));
+        if (members < kind.scheme().writeQuorum()) {
+            return NONE;
+        }
+        Collection<List<Disk>> groups = disks.stream()
+                .collect(Collectors.groupingBy(disk -> domains.domain(spread.level(), disk.id())))
+                .values();
+        long total = slotBytes(groups, spread.most(), members, Disk::totalBytes);
+        long free = slotBytes(
+                groups, spread.most(), members, disk -> disk.state() == Disk.State.HEALTHY ? disk.freeBytes() : 0);
+        // As many members as a read needs hold exactly the bytes of the objects.
+        return new UsableSpace(
+                total * kind.scheme().readQuorum(), free * kind.scheme().readQuorum());
+    }
+
+    /** The most bytes that each slot can have, summed over all volumes; found by bisection. */
+    private static long slotBytes(Collection<List<Disk>> domains, int most, int members, ToLongFunction<Disk> bytes) {
+        long fits = 0;
+        long tooMuch = domains.stream().flatMap(List::stream).mapToLong(bytes).sum() / members + 1;
+        while (tooMuch - fits > 1) {
+            long slot = fits + (tooMuch - fits) / 2;
+            long taken = 0;
+            for (List<Disk> domain : domains) {
+                taken += Math.min(
+                        most * slot,
+                        domain.stream()
+                                .mapToLong(disk -> Math.min(slot, bytes.applyAsLong(disk)))
+                                .sum());
+            }
+            if (taken >= members * slot) {
+                fits = slot;
+            } else {
+                tooMuch = slot;
+            }
+        }
+        return fits;
+    }
+}

@@ -1,0 +1,189 @@
+package io.coffer.gateway.store.placement;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.Sites;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.placement.DiskChoice;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/**
+ * Chooses the volumes of new extents by one cluster map. What follows from the map is worked out once for each policy, so that the cost of
+ * a choice does not grow with the number of volumes. Thread-safe.
+ */
+public final class VolumePlacement {
+    private final ClusterMap map;
+    private final Map<String, Candidates> byPolicy = new ConcurrentHashMap<>();
+
+    /**
+     * Where an extent may go.
+     *
+     * @param refused volumes that must not get it, such as those that have failed it already
+     * @param avoided members that take no writes now, whatever the map says
+     * @param wholeOnly whether every member has to take it
+     */
+    public record Request(
+            String policy, Predicate<Volume> refused, Predicate<Member.Place> avoided, boolean wholeOnly) {}
+
+    /**
+     * The open volumes of a policy, as far as the map says.
+     *
+     * @param preferred all members take writes, and none is on a node that drains or on a nearly full disk
+     * @param spared the other volumes whose members all take writes
+     * @param withQuorum enough members take writes, and the others can catch up; this includes the other two
+     */
+    private record Candidates(VolumeRotation preferred, VolumeRotation spared, VolumeRotation withQuorum) {}
+
+    public VolumePlacement(ClusterMap map) {
+        this.map = map;
+    }
+
+    /** This placement if it was made of that very map, otherwise a new one. */
+    @SuppressWarnings("ReferenceEquality") // comparing the contents would walk all volumes
+    public VolumePlacement following(ClusterMap newest) {
+        return newest == map ? this : new VolumePlacement(newest);
+    }
+
+    /**
+     * An open volume of the policy: one whose members all take writes, stay and have room, else one whose members all take writes, else
+     * one that still has its write quorum. A member on a nearly full disk is never left out, because it could not catch up.
+     *
+     * @param turn rises with every extent
+     * @return empty if no volume has enough members that take writes
+     */
+    public Optional<Volume> choose(Request request, long turn, long nowMillis) {
+        Candidates candidates = byPolicy.computeIfAbsent(request.policy(), this::candidates);
+        Predicate<Volume> isWhole =
+                volume -> fits(volume, request, volume.scheme().width());
+        Optional<Volume> whole = candidates
+                .preferred()
+                .next(turn, nowMillis, isWhole)
+                .or(() -> candidates.spared().next(turn, nowMillis, isWhole));
+        if (whole.isPresent() || request.wholeOnly()) {
+            return whole;
+        }
+        return candidates
+                .withQuorum()
+                .next(
+                        turn,
+                        nowMillis,
+                        volume -> fits(volume, request, volume.scheme().writeQuorum()));
+    }
+
+    private boolean fits(Volume volume, Request request, int members) {
+        return !request.refused().test(volume) && writableMembers(map, volume, request.avoided()) >= members;
+    }
+
+    private Candidates candidates(String policy) {
+        List<Volume> preferred = new ArrayList<>();
+        List<Volume> spared = new ArrayList<>();
+        List<Volume> withQuorum = new ArrayList<>();
+        for (Volume volume : map.volumes().values()) {
+            if (volume.state() != Volume.State.OPEN || !volume.policy().equals(policy) || !isInItsSites(map, volume)) {
+                continue;
+            }
+            int writable = writableMembers(map, volume, place -> false);
+            if (writable == volume.scheme().width()) {
+                (isSpared(map, volume) ? spared : preferred).add(volume);
+            }
+            if (writable >= volume.scheme().writeQuorum()) {
+                withQuorum.add(volume);
+            }
+        }
+        return new Candidates(
+                new VolumeRotation(preferred), new VolumeRotation(spared), new VolumeRotation(withQuorum));
+    }
+
+    /** It isn't while a member's node has a location in another site. */
+    private static boolean isInItsSites(ClusterMap map, Volume volume) {
+        Sites sites = VolumeKind.of(volume).sites();
+        return volume.members().stream()
+                .map(member -> map.nodes().get(member.node()))
+                .allMatch(node -> node == null || sites.include(node));
+    }
+
+    /** Where no volume takes writes: whether one would if its disks weren't full or read-only. */
+    public static boolean isFull(ClusterMap map, String policy) {
+        return map.volumes().values().stream()
+                .filter(volume ->
+                        volume.state() == Volume.State.OPEN && volume.policy().equals(policy))
+                .anyMatch(volume -> isInItsSites(map, volume)
+                        && volume.members().stream()
+                                        .filter(member -> isThere(map, member))
+                                        .count()
+                                >= volume.scheme().writeQuorum());
+    }
+
+    /**
+     * Whether a policy has open volumes and each of them has a member on a full disk.
+     *
+     * @param refusing members that are known to be full, whatever the map says
+     */
+    public static boolean isFullEverywhere(ClusterMap map, String policy, Predicate<Member.Place> refusing) {
+        Predicate<Member> isFull = member -> {
+            Disk disk = map.disks().get(member.disk());
+            return disk != null && disk.isFull() || refusing.test(member.place());
+        };
+        List<Volume> open = map.volumes().values().stream()
+                .filter(volume ->
+                        volume.state() == Volume.State.OPEN && volume.policy().equals(policy))
+                .toList();
+        return !open.isEmpty()
+                && open.stream().allMatch(volume -> volume.members().stream().anyMatch(isFull));
+    }
+
+    /** Whether a member of a volume will take no writes until it gets another disk: its disk has failed or is read-only, or its node is lost. */
+    public static boolean hasLastingAbsence(ClusterMap map, Volume volume) {
+        for (Member member : volume.members()) {
+            Disk disk = map.disks().get(member.disk());
+            if (disk == null || disk.state() != Disk.State.HEALTHY || DiskChoice.isGone(map, member)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isThere(ClusterMap map, Member member) {
+        Node node = map.nodes().get(member.node());
+        Disk disk = map.disks().get(member.disk());
+        return node != null && node.state() == Node.State.UP && disk != null && disk.state() != Disk.State.FAILED;
+    }
+
+    /** Returns 0 if one of the other members is on a nearly full disk. */
+    private static int writableMembers(ClusterMap map, Volume volume, Predicate<Member.Place> avoided) {
+        int writable = 0;
+        for (Member member : volume.members()) {
+            if (takesWrites(map, member.place()) && !avoided.test(member.place())) {
+                writable++;
+            } else if (map.isNearlyFull(member.disk())) {
+                return 0;
+            }
+        }
+        return writable;
+    }
+
+    /** Whether a disk takes writes, as far as the map says. */
+    public static boolean takesWrites(ClusterMap map, Member.Place place) {
+        Node node = map.nodes().get(place.node());
+        Disk disk = map.disks().get(place.disk());
+        return node != null && node.state() == Node.State.UP && disk != null && disk.state() == Disk.State.HEALTHY;
+    }
+
+    private static boolean isSpared(ClusterMap map, Volume volume) {
+        for (Member member : volume.members()) {
+            Node node = map.nodes().get(member.node());
+            if (node != null && node.draining() || map.isNearlyFull(member.disk())) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,5 +1,0 @@
-/** Proves metadata and chunks against each other, a page at a time, and names the objects that are not whole. */
-@NullMarked
-package io.coffer.gateway.verify;
-
-import org.jspecify.annotations.NullMarked;

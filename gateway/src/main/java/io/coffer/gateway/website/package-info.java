@@ -1,5 +1,0 @@
-/** Serves buckets as websites: start and error pages, redirects, folder listings, and the check of why a site is not seen. */
-@NullMarked
-package io.coffer.gateway.website;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Wire documents as records with the only XML codec.
- *
- * <p>May use: Jackson.
- */
-@NullMarked
-package io.coffer.gateway.xml;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,73 @@
+package io.coffer.gateway.access.share;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.IdentityPolicy;
+import io.coffer.gateway.core.policy.Principal;
+import io.coffer.gateway.core.policy.Rights;
+import io.coffer.gateway.core.sender.Identity;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class PolicyMemoryTest {
+    private static final long BYTES = sender("", 0, 100).rights().bytes();
+
+    private final PolicyMemory memory = new PolicyMemory(24 * BYTES);
+    private final List<PolicyMemory.Lease> leases = new ArrayList<>();
+
+    /** Each sender has a parsed policy of its own. */
+    private static Identity sender(String tenant, int account, int resources) {
+        Account owner = new Account(new AccountId("%012d".formatted(account)), "c", "name", "", false, true, 0, tenant);
+        String text = "{'Statement':{'Effect':'Allow','Action':'s3:GetObject','Resource':[%s'*']}}"
+                .formatted("'arn:a',".repeat(resources))
+                .replace('\'', '"');
+        try {
+            return new Identity.Signed(
+                    owner,
+                    "key",
+                    new Principal.Root(owner.id(), "c", "name"),
+                    Rights.granted(List.of(IdentityPolicy.parse(text, "policy"))));
+        } catch (RequestException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private void fill(String tenant, int account, int senders) throws RequestException {
+        for (int i = 0; i < senders; i++) {
+            leases.add(memory.hold(sender(tenant, account, 100)));
+        }
+        assertThatThrownBy(() -> memory.hold(sender(tenant, account, 100)))
+                .isInstanceOfSatisfying(
+                        RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
+    }
+
+    @Test
+    void anAccountLeavesRoomForItsTenantAndATenantForOthers() throws RequestException {
+        fill("campus", 1, 16);
+        fill("campus", 2, 2);
+        fill("campus", 3, 0);
+        assertThat(memory.hold(sender("campus", 3, 1)))
+                .as("usual policies are not counted")
+                .isSameAs(PolicyMemory.Lease.NONE);
+        fill("mall", 4, 4);
+        leases.forEach(PolicyMemory.Lease::close);
+        assertThat(memory.figures()).isEqualTo(new SharedBytes.Figures(0, 24 * BYTES, 4));
+    }
+
+    @Test
+    void aPolicyCountsUntilItsLastRequestEnds() throws RequestException {
+        Identity sender = sender("", 1, 100);
+        PolicyMemory.Lease first = memory.hold(sender);
+        PolicyMemory.Lease second = memory.hold(sender);
+        first.close();
+        assertThat(memory.figures().used()).isEqualTo(BYTES);
+        second.close();
+        assertThat(memory.figures().used()).isZero();
+    }
+}

@@ -1,0 +1,239 @@
+package io.coffer.gateway.api.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.time.Ticker;
+import io.coffer.gateway.access.auth.AccountBlocks;
+import io.coffer.gateway.access.auth.AuthSettings;
+import io.coffer.gateway.access.auth.Authenticator;
+import io.coffer.gateway.access.auth.Authorizer;
+import io.coffer.gateway.access.auth.ClusterCredentials;
+import io.coffer.gateway.access.auth.RequestSigner;
+import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.access.auth.SecretSealer;
+import io.coffer.gateway.access.auth.StoredFacts;
+import io.coffer.gateway.access.federation.Federation;
+import io.coffer.gateway.access.federation.Sources;
+import io.coffer.gateway.access.identity.AccountKeys;
+import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.request.RequestIds;
+import io.coffer.gateway.access.settings.NewBuckets;
+import io.coffer.gateway.access.settings.ProfileChanges;
+import io.coffer.gateway.access.settings.Profiles;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.s3.FakeExchange;
+import io.coffer.gateway.core.audit.AuditEvent;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.host.Hosts;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.outbound.Outbound;
+import io.coffer.gateway.core.switches.Layer;
+import io.coffer.gateway.feature.delivery.Openness;
+import io.coffer.gateway.feature.delivery.PublicAddresses;
+import io.coffer.gateway.feature.delivery.StoredObjects;
+import io.coffer.gateway.feature.delivery.StoredOwners;
+import io.coffer.gateway.feature.domain.Domains;
+import io.coffer.gateway.feature.rewrap.KeyRewraps;
+import io.coffer.gateway.feature.verify.Verifier;
+import io.coffer.gateway.store.extent.ChunkPlaces;
+import io.coffer.gateway.store.kms.KeyStore;
+import io.coffer.gateway.store.kms.RootKeys;
+import io.coffer.gateway.store.metadata.BucketCache;
+import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.metadata.ClusterMapCache;
+import io.coffer.gateway.store.metadata.MemberHealth;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Protections;
+import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.ObjectReader;
+import io.coffer.metaserver.memory.MemoryMetadata;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** An admin interface over a system group in memory, and requests to it that are signed with a key of the root account. */
+abstract class AdminFixture {
+    static final AccountId ROOT = new AccountId("000000000001");
+    static final String ROOT_SECRET = "root-secret";
+
+    @AutoClose
+    final MemoryMetadata group = new MemoryMetadata(() -> this.now);
+
+    long now = 1_700_000_000_000L;
+    final InstantSource clock = () -> Instant.ofEpochMilli(now);
+    final Random random = new Random(1);
+    final MetadataService metadata = new MetadataService(group, clock, () -> random, Duration.ofSeconds(1));
+    final SecretSealer sealer =
+            new SecretSealer(ClusterKey.make(new SecureRandom()).sealer(new SecureRandom()));
+    final AccountKeys accounts = new AccountKeys(metadata, sealer, new SecureRandom());
+    final List<DiskStatus> diskStatuses = new ArrayList<>();
+    volatile boolean nodesAnswer = true;
+    Optional<String> notReady = Optional.empty();
+    boolean copied = true;
+    Optional<X509Certificate> authority = Optional.empty();
+    final KeyStore masterKeys = new KeyStore(metadata, RootKeys.NONE, "us-east-1", clock, new SecureRandom());
+    final BackupJobs backups = new BackupJobs(group, sealer.sealer(), clock, random);
+    final ClusterCredentials credentials = new ClusterCredentials(metadata, sealer, clock);
+    final Profiles profiles = new Profiles(metadata, new BucketDocuments(metadata), Layer.EMPTY, clock);
+    final Identities identities = Identities.of(metadata, credentials, sealer, profiles, clock, new SecureRandom());
+    final List<AuditEvent> events = new ArrayList<>();
+    final Domains domains =
+            new Domains(metadata, sealer.sealer(), new Hosts(profiles, List.of("s3.example.com")), clock);
+    final AdminService service = new AdminService(new AdminParts(
+            new RequestIds(clock, () -> random),
+            new Authenticator(
+                    AuthSettings.DEFAULT.withRegions(List.of("eu-central-1")).ofAdmin(AdminService.SIGNING_SERVICES),
+                    credentials),
+            new Hosts(profiles, List.of("s3.example.com")),
+            events::add,
+            metadata,
+            node -> this.nodesAnswer ? Optional.of(diskStatuses) : Optional.empty(),
+            accounts,
+            identities,
+            new Federation(Sources.NONE, Outbound.of(List.of(), List.of()), identities, events::add, clock),
+            new StoredFacts(
+                    metadata, new BucketDocuments(metadata), new AccountBlocks(metadata, clock), masterKeys, profiles),
+            new ProfileChanges(metadata, profiles, new BucketChanges(metadata, new BucketCache(metadata, clock))),
+            new NewBuckets(metadata, profiles),
+            new Protections(metadata, new ClusterMapCache(metadata, clock), "replica-3", Duration.ZERO),
+            domains,
+            profiles,
+            masterKeys,
+            new KeyRewraps(new KeyRewraps.Parts(
+                    metadata, new ClusterMapCache(metadata, clock), masterKeys, clock, new SecureRandom(), 1)),
+            new DeliveryParts(
+                    new StoredObjects(
+                            metadata,
+                            new ObjectReader(
+                                    metadata,
+                                    new ChunkPlaces(
+                                            new ClusterMapCache(metadata, clock),
+                                            node -> Optional.empty(),
+                                            new MemberHealth(Ticker.SYSTEM),
+                                            (_, _, _) -> {},
+                                            ""),
+                                    BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 2)),
+                            masterKeys),
+                    new Openness(new StoredOwners(new AccountBlocks(metadata, clock)), masterKeys, clock),
+                    new PublicAddresses(List.of()),
+                    new BucketChanges(metadata, new BucketCache(metadata, clock)),
+                    new BucketDocuments(metadata),
+                    new Authorizer(new StoredFacts(
+                            metadata,
+                            new BucketDocuments(metadata),
+                            new AccountBlocks(metadata, clock),
+                            masterKeys,
+                            profiles)),
+                    Outbound.DEFAULT,
+                    sealer.sealer()),
+            new Verifier(
+                    metadata,
+                    new ClusterMapCache(metadata, clock),
+                    node -> Optional.empty(),
+                    Ticker.SYSTEM,
+                    random,
+                    new Verifier.Budget(Duration.ofMinutes(1), 3)),
+            backups,
+            () -> notReady,
+            () -> copied,
+            () -> "coffer_up 1\n",
+            () -> authority,
+            "1.2.3",
+            clock,
+            new SecureRandom()));
+
+    private @Nullable OpenApiCheck openApi;
+
+    String accessKey = "ROOT";
+    String secretKey = ROOT_SECRET;
+    String sessionToken = "";
+    boolean bodiesComeLate;
+
+    @BeforeEach
+    void makeRoot() throws Exception {
+        group.given().account(new Account(ROOT, "f".repeat(64), "root", "", true, true, 0));
+        accounts.ensureRootKey(ROOT, "ROOT", ROOT_SECRET);
+    }
+
+    FakeExchange run(String method, String target, String body) {
+        return run(method, target, body, "coffer-admin");
+    }
+
+    FakeExchange run(String method, String target, String body, String signingService) {
+        Request request;
+        try {
+            Headers given = sessionToken.isEmpty()
+                    ? Headers.of("Host", "localhost:9001")
+                    : Headers.of("Host", "localhost:9001", "x-amz-security-token", sessionToken);
+            request = Request.parse(method, target, given, null);
+        } catch (RequestException e) {
+            throw new AssertionError(e);
+        }
+        Headers headers = new RequestSigner(accessKey, Secret.of(secretKey), "us-east-1", signingService)
+                .sign(request, RequestSigner.UNSIGNED_PAYLOAD, now)
+                .headers();
+        FakeExchange exchange = new FakeExchange(method, target, headers, body.getBytes(StandardCharsets.UTF_8));
+        service.handle(bodiesComeLate ? exchange.arriving() : exchange);
+        openApi().check(method, target, exchange.status(), exchange.text());
+        return exchange;
+    }
+
+    /** Every answer in every test of the admin interface is held against the document that it serves. */
+    private OpenApiCheck openApi() {
+        if (openApi == null) {
+            openApi = new OpenApiCheck(unsigned("GET", "/v1/openapi.json").text());
+        }
+        return openApi;
+    }
+
+    JsonNode ok(String method, String target, String body) {
+        FakeExchange exchange = run(method, target, body);
+        assertThat(exchange.status()).as(exchange.text()).isEqualTo(200);
+        assertThat(exchange.headers().first("Content-Type")).isEqualTo("application/json");
+        return JsonMapper.shared().readTree(exchange.text());
+    }
+
+    void refused(FakeExchange exchange, int status, String code) {
+        assertThat(exchange.status()).as(exchange.text()).isEqualTo(status);
+        JsonNode error = JsonMapper.shared().readTree(exchange.text()).get("error");
+        assertThat(error.get("code").asString()).isEqualTo(code);
+        assertThat(error.get("requestId").asString())
+                .isEqualTo(exchange.headers().first("x-amz-request-id"));
+        assertThat(exchange.text()).doesNotContain(ROOT_SECRET);
+    }
+
+    void done(FakeExchange exchange) {
+        assertThat(exchange.status()).as(exchange.text()).isEqualTo(204);
+        assertThat(exchange.text()).isEmpty();
+    }
+
+    static FakeExchange plain(String method, String target) {
+        return new FakeExchange(method, target, Headers.of("Host", "localhost:9001"), new byte[0]);
+    }
+
+    FakeExchange unsigned(String method, String target) {
+        FakeExchange exchange = plain(method, target);
+        service.handle(exchange);
+        return exchange;
+    }
+}

@@ -1,0 +1,315 @@
+package io.coffer.gateway.api.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.identity.Role;
+import io.coffer.common.metadata.identity.Session;
+import io.coffer.gateway.access.identity.Sessions;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.s3.FakeExchange;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.sender.Identity;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.MetadataCall;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Every kind of caller tries every route, mostly on the account {@code lab} and its user {@code ann}. The metadata refuse all commands meanwhile,
+ * so that each call meets the same state.
+ */
+final class AdminPrivilegeMatrixTest extends TenantsFixture {
+    /**
+     * Who may: F, O and R are the operators of the cluster; T administers the tenant of lab, and t another; A is lab itself, and L its key with an
+     * expiry; P has iam:* in lab; S is ann herself; * is every valid key, and - is everybody else.
+     */
+    private static final String TABLE = """
+            -*        GET openapi.json
+            *         GET whoami
+            FORTALPS  POST explain {'action':'s3:GetObject','resource':'b/k','account':'lab','user':'ann'}
+            FORTt     GET tenants
+            F         POST tenants {'name':'new'}
+            FORT      GET tenants/campus
+            F         POST tenants/campus/disable
+            F         POST tenants/campus/enable
+            F         DELETE tenants/campus
+            FORTt     GET accounts
+            FORT      GET accounts?tenant=campus
+            FT        POST accounts {'name':'new','tenant':'campus'}
+            FORT      GET accounts/lab
+            FOR       GET accounts/root
+            FT        POST accounts/lab/disable
+            FT        POST accounts/lab/enable
+            F         PUT accounts/lab/tenant {'tenant':'mall'}
+            FT        DELETE accounts/lab?force=true
+            FORT      GET accounts/lab/public-access-block
+            FT        PUT accounts/lab/public-access-block {}
+            FT        DELETE accounts/lab/public-access-block
+            FORT      GET accounts/lab/ownership
+            FT        PUT accounts/lab/ownership {'ownership':'ObjectWriter'}
+            FORTALP   GET accounts/lab/users
+            FTALP     POST accounts/lab/users {'name':'new'}
+            FORTALPS  GET accounts/lab/users/ann
+            FTALP     POST accounts/lab/users/ann/disable
+            FTALP     POST accounts/lab/users/ann/enable
+            FTALP     DELETE accounts/lab/users/ann?force=true
+            FTALP     PUT accounts/lab/users/ann/password {'password':'short'}
+            FTALP     DELETE accounts/lab/users/ann/password
+            FT        PUT accounts/lab/users/ann/operator {'role':'tenant-admin'}
+            FTALPS    POST accounts/lab/users/ann/revoke-sessions
+            F         POST directory/rebind {'all':true}
+            FORTALP   GET accounts/lab/groups
+            FTALP     POST accounts/lab/groups {'name':'new'}
+            FORTALP   GET accounts/lab/groups/staff
+            FTALP     DELETE accounts/lab/groups/staff
+            FORTALP   GET accounts/lab/groups/staff/members
+            FTALP     PUT accounts/lab/groups/staff/members/ann
+            FTALP     DELETE accounts/lab/groups/staff/members/ann
+            FORTALP   GET accounts/lab/roles
+            FTALP     POST accounts/lab/roles {'name':'new','trustPolicy':TRUST}
+            FORTALP   GET accounts/lab/roles/robot
+            FTALP     POST accounts/lab/roles/robot/revoke-sessions
+            FTALP     DELETE accounts/lab/roles/robot
+            FORTALP   GET accounts/lab/policies
+            FTALP     POST accounts/lab/policies {'name':'new','document':READ}
+            FORTALP   GET accounts/lab/policies/of-pat
+            FTALP     PUT accounts/lab/policies/of-pat {'document':READ}
+            FTALP     DELETE accounts/lab/policies/of-pat
+            FTALP     PUT accounts/lab/users/ann/policies/of-pat
+            FTALP     DELETE accounts/lab/users/ann/policies/of-pat
+            FTALP     PUT accounts/lab/groups/staff/policies/of-pat
+            FTALP     DELETE accounts/lab/groups/staff/policies/of-pat
+            FTALP     PUT accounts/lab/roles/robot/policies/of-pat
+            FTALP     DELETE accounts/lab/roles/robot/policies/of-pat
+            FORTALPS  GET keys?account=lab&user=ann
+            FORTALP   GET keys?account=lab&users=true
+            FTALPS    POST keys {'account':'lab','user':'ann'}
+            FTA       POST keys {'account':'lab'}
+            FT        POST keys {'account':'lab','user':'dean'}
+            F         POST keys {'account':'root'}
+            F         POST keys {'account':'root','user':'chief'}
+            FORTALPS  GET keys/KEY
+            FTALPS    PATCH keys/KEY {'name':'new'}
+            FTALPS    POST keys/KEY/rotate
+            FTALPS    POST keys/KEY/disable
+            FTALPS    POST keys/KEY/enable
+            FTALPS    DELETE keys/KEY
+            FORTALP   GET key-report?account=lab
+            FORTt     GET buckets
+            FORT      GET buckets?account=lab
+            FORTt     GET usage
+            FT        DELETE buckets/lab-data?force=true
+            FORTt     GET purges
+            FORTAL    GET buckets/lab-data/delivery
+            FTAL      PUT buckets/lab-data/policy/public
+            FORTAL    GET buckets/lab-data/delivery/address?key=k
+            FOTAL     POST buckets/lab-data/delivery/purge {}
+            FAL       GET buckets/lab-data/object?key=k
+            FAL       POST buckets/lab-data/delivery/links {'key':'k'}
+            FAL       POST buckets/lab-data/delivery/links {'prefix':'p/'}
+            FORTAL    GET buckets/lab-data/delivery/links
+            FTAL      DELETE buckets/lab-data/delivery/links/l
+            FAL       POST buckets/lab-data/delivery/keys
+            FORTAL    GET buckets/lab-data/delivery/keys
+            FTAL      DELETE buckets/lab-data/delivery/keys/k
+            *         GET switches
+            FORTt     GET profiles
+            FORTt     GET profiles/nhn
+            F         PUT profiles/new {}
+            F         DELETE profiles/nhn
+            FOR       GET profile
+            F         PUT profile {}
+            F         PATCH profile {}
+            FORT      GET tenants/campus/profile
+            F         PUT tenants/campus/profile {}
+            F         PATCH tenants/campus/profile {}
+            FORTALP   GET accounts/lab/profile
+            FT        PUT accounts/lab/profile {}
+            FT        PATCH accounts/lab/profile {}
+            FORTAL    GET buckets/lab-data/profile
+            FTAL      PUT buckets/lab-data/profile {}
+            FTAL      PATCH buckets/lab-data/profile {}
+            FTAL      GET buckets/lab-data/website
+            FTAL      GET buckets/lab-data/website/types
+            FTAL      POST buckets/lab-data/website/types
+            FOR       GET protection/policies
+            FO        POST protection/policies {'name':'new'}
+            FOR       GET protection/policies/replica-3
+            FO        DELETE protection/policies/replica-2
+            FOR       GET protection/policies/replica-3/plan
+            FOR       POST protection/plan {}
+            FOR       GET protection/default
+            FO        PUT protection/default {'policy':'replica-3','account':'lab'}
+            FO        DELETE protection/default?account=lab
+            FOR       GET regions
+            FOR       GET domains
+            F         POST domains {'name':'www.example.org','bucket':'lab-data'}
+            FOR       GET domains/www.example.org
+            F         DELETE domains/www.example.org
+            F         PUT domains/www.example.org/certificate {'certificate':'c'}
+            F         DELETE domains/www.example.org/certificate
+            FOR       GET kms/keys
+            F         POST kms/keys {}
+            F         POST kms/keys/k/rotate
+            F         POST kms/keys/k/share {}
+            F         POST kms/keys/k/enable
+            F         POST kms/keys/k/disable
+            F         POST kms/keys/k/rewrap
+            FOR       GET kms/rewraps
+            F         POST kms/rewrap
+            FOR       GET status
+            FOR       GET volumes
+            FOR       GET repair
+            FO        POST verify {}
+            FOR       GET nodes
+            FO        POST nodes/n/drain
+            FO        POST nodes/n/undrain
+            FO        POST nodes/n/lost
+            FO        DELETE nodes/n
+            FOR       GET metaservers
+            FO        POST metaservers/n
+            FO        DELETE metaservers/n
+            FOR       GET tokens
+            F         POST tokens {'role':'gateway'}
+            FO        DELETE tokens/t
+            FOR       GET disks
+            FO        POST disks/d/replace
+            FO        POST disks/d/adopt
+            FO        DELETE disks/d
+            FOR       GET orphans
+            FO        DELETE orphans/d
+            FOR       GET backup
+            F         POST backup {'location':'/backups'}
+            FOR       GET backup/schedule
+            F         PUT backup/schedule {'location':'/backups','every':'6h'}
+            F         DELETE backup/schedule
+            FOR       GET upgrade
+            FOR       GET upgrade/check
+            FO        POST upgrade/finish
+            """;
+
+    private static final List<String> HIDING = List.of("NoSuchAccount", "NoSuchEntity", "NoSuchAccessKey");
+
+    /** @param key null for a request without a signature */
+    private record Who(String name, char letter, @Nullable Key key) {}
+
+    @Test
+    void eachCallerMayDoWhatTheTableSaysAndNothingElse() throws Exception {
+        List<Who> callers = callers();
+        String target = key("'account':'lab','user':'ann'").id();
+        group.given().bucket("lab-data", idOf("lab"));
+        group.intercept(Interceptor.failing(new RefusedException(Refusal.NO_SPACE, "frozen"))
+                .when(MetadataCall::isCommand));
+        Set<String> tried = new HashSet<>();
+        List<String> wrong = new ArrayList<>();
+        for (String line : TABLE.lines().toList()) {
+            String[] row = line.split(" +", 2);
+            String request =
+                    row[1].replace("KEY", target).replace("TRUST", TRUST).replace("READ", READ);
+            for (Who who : callers) {
+                boolean may = row[0].indexOf(who.letter()) >= 0 || (who.letter() != '-' && row[0].contains("*"));
+                events.clear();
+                group.forgetCalls();
+                FakeExchange exchange = attempt(who, request);
+                if (isRefused(exchange) == may || exchange.status() == 500) {
+                    wrong.add("%s: %s: %d %s".formatted(who.name(), row[1], exchange.status(), exchange.text()));
+                } else if (!may) {
+                    assertThat(group.commands()).as("%s: %s", who.name(), line).isEmpty();
+                    assertThat(events).as("%s: %s", who.name(), line).hasSize(1);
+                    tried.add(events.getFirst().operation());
+                }
+            }
+        }
+        assertThat(wrong).isEmpty();
+        tried.add("GetOpenApi");
+        assertThat(tried)
+                .containsExactlyInAnyOrderElementsOf(
+                        service.routes().stream().map(Route::name).toList());
+    }
+
+    private FakeExchange attempt(Who who, String request) {
+        Key key = who.key();
+        if (key == null) {
+            String[] parts = request.split(" ", 3);
+            return unsigned(parts[0], "/v1/" + parts[1]);
+        }
+        use(key);
+        return send(request);
+    }
+
+    /** What the table names in the account exists, so a caller who is told otherwise was refused. */
+    private static boolean isRefused(FakeExchange exchange) {
+        return exchange.status() == 403
+                || (exchange.status() == 404 && HIDING.stream().anyMatch(exchange.text()::contains));
+    }
+
+    private List<Who> callers() throws Exception {
+        Key ann = user("lab", "ann", "none");
+        Key pat = user("lab", "pat", "none");
+        grant("lab", "pat", "{'Effect':'Allow','Action':'iam:*','Resource':'*'}");
+        call("POST accounts/lab/groups {'name':'staff'}");
+        call("POST accounts/lab/roles {'name':'robot','trustPolicy':" + TRUST + "}");
+        call("PUT accounts/lab/roles/robot/policies/of-pat");
+        user("lab", "dean", "tenant-admin");
+        Key chief = user("root", "chief", "full");
+        Key disabled = key("'account':'root'");
+        call("POST keys/" + disabled.id() + "/disable");
+        Key deleted = key("'account':'root'");
+        call("DELETE keys/" + deleted.id());
+        Key retired = user("root", "retired", "full");
+        call("POST accounts/root/users/retired/disable");
+        Key mighty = user("root", "mighty", "none");
+        grant("root", "mighty", "{'Effect':'Allow','Action':'*','Resource':'*'}");
+        Role robot = identities.entities().require(Role.class, idOf("lab"), "robot");
+        Session.Terms named = new Session.Terms("job", "", List.of(), Map.of(), Map.of());
+        Duration hour = Duration.ofHours(1);
+        return List.of(
+                new Who("anonymous", '-', null),
+                new Who("disabled key", '-', disabled),
+                new Who("deleted key", '-', deleted),
+                new Who("disabled operator", '-', retired),
+                new Who("other account of the tenant", '.', key("'account':'office'")),
+                new Who("account of another tenant", '.', key("'account':'shop'")),
+                new Who("user without a policy", '.', user("lab", "bob", "none")),
+                new Who("user of the root account who is allowed everything", '.', mighty),
+                new Who("limited key of the root account", '.', key("'account':'root','policy':" + READ)),
+                new Who("expiring key of an operator", '.', key("'account':'root','user':'chief','expires':'1d'")),
+                new Who("limited key of a user with iam:*", '.', key("'account':'lab','user':'pat','policy':" + READ)),
+                new Who(
+                        "session of an operator's key",
+                        '.',
+                        session(identities.sessions().ofKey(holder(chief), Session.Terms.NONE, hour))),
+                new Who("the user herself", 'S', ann),
+                new Who("user with iam:*", 'P', pat),
+                new Who(
+                        "session of a role with iam:*",
+                        'P',
+                        session(identities
+                                .sessions()
+                                .ofRole(robot, holder(pat).standing().lineage(), named, hour))),
+                new Who("the account", 'A', key("'account':'lab'")),
+                new Who("expiring key of the account", 'L', key("'account':'lab','expires':'1d'")),
+                new Who("administrator of the tenant", 'T', user("office", "head", "tenant-admin")),
+                new Who("administrator of another tenant", 't', user("shop", "keeper", "tenant-admin")),
+                new Who("read-only operator", 'R', user("root", "watcher", "read-only")),
+                new Who("operations", 'O', user("root", "mechanic", "operations")),
+                new Who("full operator", 'F', chief),
+                new Who("root", 'F', ROOT_KEY));
+    }
+
+    private Identity.Signed holder(Key key) throws RequestException {
+        return credentials.find(key.id()).orElseThrow().identity();
+    }
+
+    private static Key session(Sessions.Issued issued) {
+        return new Key(issued.session().accessKey(), issued.session().secret(), issued.token());
+    }
+}

@@ -1,0 +1,92 @@
+package io.coffer.gateway.api.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.admin.route.RouteTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The served document and the page of routes. {@link AdminFixture} holds the answers of all other tests against the same document. */
+final class OpenApiTest extends AdminFixture {
+    private static final Path PAGE = Path.of("..", "docs", "operations", "admin-routes.md");
+
+    private static final String INTRODUCTION = """
+            # The routes of the admin interface
+
+            [admin-api.md](admin-api.md#who-may-call-what) explains the callers. An `iam:` action opens a route to those who are allowed it, for their own
+            account. `GET /v1/openapi.json` adds the parameters, bodies and answers. This page is generated from that document by `OpenApiTest`.
+
+            | Request | Name | Who | What it does |
+            | --- | --- | --- | --- |
+            """;
+
+    private String text() {
+        return unsigned("GET", "/v1/openapi.json").text();
+    }
+
+    private JsonNode document() {
+        return JsonMapper.shared().readTree(text());
+    }
+
+    @Test
+    void everyRouteIsInTheDocumentAndEveryReferenceLeadsSomewhere() {
+        JsonNode document = document();
+        assertThat(document.findValuesAsString("operationId"))
+                .containsExactlyInAnyOrderElementsOf(
+                        service.routes().stream().map(Route::name).toList());
+        assertThat(document.findValuesAsString("$ref"))
+                .isNotEmpty()
+                .allMatch(reference -> document.at(reference.substring(1)).isObject());
+    }
+
+    @Test
+    void anAnswerThatDiffersFromItsSchemaIsNoticed() {
+        OpenApiCheck check = new OpenApiCheck(text());
+        check.check("POST", "/v1/keys", 200, "{\"accessKey\":\"A\",\"secretKey\":\"S\"}");
+        for (String answer : List.of(
+                "{\"accessKey\":\"A\"}",
+                "{\"accessKey\":\"A\",\"secretKey\":1}",
+                "{\"accessKey\":\"A\",\"secretKey\":\"S\",\"more\":1}")) {
+            assertThatThrownBy(() -> check.check("POST", "/v1/keys", 200, answer))
+                    .isInstanceOf(AssertionError.class);
+        }
+        assertThatThrownBy(() -> check.check("POST", "/v1/keys", 204, "")).isInstanceOf(AssertionError.class);
+    }
+
+    @Test
+    void twoRoutesThatOneRequestCouldMatchAreRefused() {
+        Route one = Route.route("One", "GET keys/{key}", Access.FULL, "").does(_ -> {});
+        Route other = Route.route("Other", "GET keys/report", Access.SIGNED, "").does(_ -> {});
+        assertThatThrownBy(() -> new RouteTable(List.of(one, other))).hasMessageContaining("collides");
+    }
+
+    @Test
+    void thePageSaysWhatTheDocumentSays() throws IOException {
+        StringBuilder page = new StringBuilder(INTRODUCTION);
+        document()
+                .get("paths")
+                .forEachEntry((path, methods) ->
+                        methods.forEachEntry((method, operation) -> page.append("| `%s %s` | %s | %s | %s |\n"
+                                .formatted(
+                                        method.toUpperCase(Locale.ROOT),
+                                        path,
+                                        operation.get("operationId").asString(),
+                                        operation.get("description").asString().replaceAll("^Allowed for: |\\.$", ""),
+                                        operation.get("summary").asString()))));
+        if ("write".equals(System.getProperty("coffer.docs"))) {
+            Files.writeString(PAGE, page);
+        }
+        assertThat(Files.readString(PAGE))
+                .as("stale: run this test with -Dcoffer.docs=write")
+                .isEqualTo(page.toString());
+    }
+}

@@ -1,0 +1,31 @@
+package io.coffer.gateway.api.s3;
+
+import io.coffer.gateway.core.http.BodyTransfer;
+
+/** A body's transfer that is in whatever state a test gives it. */
+public final class FakeTransfer implements BodyTransfer {
+    boolean complete;
+    boolean slow;
+    long bytes;
+    boolean wasCut;
+
+    @Override
+    public boolean isComplete() {
+        return complete;
+    }
+
+    @Override
+    public long bytesRead() {
+        return bytes;
+    }
+
+    @Override
+    public boolean isSlow() {
+        return slow;
+    }
+
+    @Override
+    public void cut() {
+        wasCut = true;
+    }
+}

@@ -1,0 +1,333 @@
+package io.coffer.gateway.store.object;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.gateway.core.http.ResponseSink;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.store.metadata.DegradedWrites;
+import io.coffer.gateway.store.object.MemoryChunkStore.Fault;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Large reads from other nodes. Volumes of copies have one member here, so that no hedged read is counted. */
+@Timeout(60)
+class ReadAheadTest extends ObjectDataFixture {
+    private static final int PIECE = BufferPool.DEFAULT_DATA_BYTES;
+    private static final int POOL = 64;
+
+    private final BufferPool pool = BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, POOL);
+    private final ObjectReader downloads = new ObjectReader(metadata, places, pool, time);
+    private final List<Member> members = new ArrayList<>();
+    private final List<AutoCloseable> open = new ArrayList<>();
+
+    /** Each read takes a permit once {@link #holdReads} was called. */
+    private final Semaphore gate = new Semaphore(0);
+
+    private byte[] content = {};
+    private List<ExtentSlice> slices = List.of();
+    private boolean encrypted;
+
+    @AfterEach
+    void nothingIsLeft() throws Exception {
+        gate.release(10_000);
+        for (AutoCloseable each : open) {
+            each.close();
+        }
+        awaitThat(() -> pool.inUse() == 0);
+    }
+
+    private static void awaitThat(Callable<Boolean> condition) {
+        Awaitility.await()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(2))
+                .until(condition);
+    }
+
+    private void given(String scheme, int length, int extentLimit) throws Exception {
+        VolumeKind kind = VolumeKind.parse(scheme);
+        for (int i = 0; i < kind.scheme().width(); i++) {
+            Member member = new Member(new NodeId(new UUID(1, i)), new DiskId(new UUID(2, i)));
+            group.given().node(new Node(member.node(), "s/r/" + i, "host:" + i));
+            group.given().disk(new Disk(member.disk(), member.node(), "/d", Disk.State.HEALTHY, 1 << 30, 1 << 30));
+            members.add(member);
+        }
+        group.given().volume(new Volume(new VolumeId(1), 1, scheme, kind.scheme(), Volume.State.OPEN, members));
+        maps.refresh();
+        ObjectWriter uploads = new ObjectWriter(
+                places,
+                reader,
+                new DegradedWrites(metadata),
+                InstantSource.system(),
+                () -> random,
+                new ObjectWriter.Settings(0, extentLimit, scheme));
+        content = bytes(length);
+        try (StoredBody stored =
+                uploads.write(bucket(), "k", body(content, 70_001), piece -> {}, encrypted ? sealer() : null)) {
+            slices = stored.commit(() -> ((Payload.Extents) stored.payload()).slices());
+        }
+    }
+
+    private void holdReads() {
+        store.beforeRead = gate::acquireUninterruptibly;
+    }
+
+    private S3Response.Body download(int offset) throws Exception {
+        return downloads.body(bucket(), "k", found(slices, offset, content.length - offset), encrypted ? keys() : null);
+    }
+
+    private Void assertDownloads(int offset, Client client) throws Exception {
+        try (S3Response.Body body = download(offset)) {
+            body.writeTo(client);
+        }
+        assertThat(Arrays.mismatch(client.got.toByteArray(), Arrays.copyOfRange(content, offset, content.length)))
+                .isEqualTo(-1);
+        return null;
+    }
+
+    /** A reader that has taken so many pieces and holds the last one; it ends with the test. */
+    private SourceBody pausedAfter(int pieces) throws Exception {
+        SourceBody source =
+                downloads.source(bucket(), "k", found(slices, 0, content.length), encrypted ? keys() : null);
+        open.add(source);
+        for (int i = 0; i < pieces; i++) {
+            assertThat(source.read()).isEqualTo(ByteBuffer.wrap(content, i * PIECE, PIECE));
+        }
+        return source;
+    }
+
+    private static FutureTask<Void> inBackground(Callable<Void> work) {
+        FutureTask<Void> task = new FutureTask<>(work);
+        Thread.ofVirtual().start(task);
+        return task;
+    }
+
+    /** Takes everything at once. */
+    private static class Client implements ResponseSink {
+        final ByteArrayOutputStream got = new ByteArrayOutputStream();
+
+        @Override
+        public void write(PooledBuffer buffer) {
+            write(buffer.buffer());
+            buffer.close();
+        }
+
+        @Override
+        public void write(ByteBuffer bytes) {
+            got.writeBytes(bytes(bytes));
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void finish() {}
+
+        @Override
+        public void close() {}
+    }
+
+    @ParameterizedTest
+    @CsvSource({"replica-1,1,false", "replica-1,3,true", "replica-1,16,false", "replica-1,16,true"})
+    void fiveReadsAreUnderWayAtOnceAlsoAcrossExtentsAndNothingIsReadTwice(
+            String scheme, int piecesPerExtent, boolean sealed) throws Exception {
+        encrypted = sealed;
+        given(scheme, 12 * PIECE + 5, piecesPerExtent * PIECE);
+        holdReads();
+        gate.release(sealed ? 2 : 1); // the first piece, and the tags before it
+        FutureTask<Void> download = inBackground(() -> assertDownloads(0, new Client()));
+
+        awaitThat(() -> gate.getQueueLength() == 1 + ReadAhead.DEPTH);
+        assertThat(pool.inUse()).isEqualTo(1 + ReadAhead.DEPTH);
+        gate.release(1000);
+        download.get();
+        assertThat(store.bytesRead.sum())
+                .isEqualTo(slices.stream().mapToLong(ExtentSlice::extentLength).sum());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"replica-3,false", "replica-3,true", "ec-4+2,false", "ec-4+2,true"})
+    void aDownloadMayBeginAnywhere(String scheme, boolean sealed) throws Exception {
+        encrypted = sealed;
+        given(scheme, 14 * PIECE + 77, 9 * PIECE + 1000);
+        store.cached.add(members.get(1).disk());
+        for (int offset : new int[] {0, 1, PIECE - 1, 4 * PIECE, 9 * PIECE + 999, 14 * PIECE}) {
+            assertDownloads(offset, new Client());
+        }
+        store.cached.clear();
+        store.faults.put(members.getFirst().disk(), Set.of(Fault.UNAVAILABLE));
+        for (int offset : new int[] {0, 1, 4 * PIECE, 9 * PIECE + 999}) {
+            assertDownloads(offset, new Client());
+        }
+    }
+
+    @Test
+    void theNextCellsOfACodeAreReadAheadForTheSourceOfACopy() throws Exception {
+        given("ec-4+2", 12 * PIECE, 16 * PIECE);
+        pausedAfter(2);
+
+        awaitThat(() -> store.bytesRead.sum() >= (2L + ReadAhead.DEPTH) * PIECE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"replica-3", "ec-4+2"})
+    void whatLiesInThePageCacheIsReadOnePieceAtATimeWithoutAskingAnybody(String scheme) throws Exception {
+        given(scheme, 9 * PIECE + 5, 16 * PIECE);
+        members.forEach(member -> store.cached.add(member.disk()));
+        Set<Thread> asking = ConcurrentHashMap.newKeySet();
+        store.beforeRead = () -> asking.add(Thread.currentThread());
+
+        pausedAfter(3);
+        assertThat(pool.inUse()).isOne();
+        assertDownloads(0, new Client());
+        assertThat(asking).isEmpty();
+    }
+
+    @Test
+    void theChunksOfThisProcessAreReadOnTheRequestsThread() throws Exception {
+        volume(3, 3);
+        content = bytes(8 * PIECE);
+        slices = write(content, new ByteArrayOutputStream());
+        Set<Thread> reading = ConcurrentHashMap.newKeySet();
+        store.beforeRead = () -> reading.add(Thread.currentThread());
+
+        assertDownloads(0, new Client());
+        assertThat(reading).containsExactly(Thread.currentThread());
+    }
+
+    @Test
+    void aClientThatGoesAwayWhileReadsAreUnderWayLeavesNothingBehind() throws Exception {
+        given("replica-1", 12 * PIECE, 16 * PIECE);
+        Thread request = Thread.currentThread();
+        store.beforeRead = () -> {
+            if (!Thread.currentThread().equals(request)) {
+                gate.acquireUninterruptibly();
+            }
+        };
+        Client leaving = new Client() {
+            @Override
+            public void awaitTaken(LongSupplier most) throws IOException {
+                if (got.size() == 2 * PIECE) {
+                    throw new IOException("the client is gone");
+                }
+            }
+        };
+        // More rounds than it takes to use up the share, should places be lost.
+        for (int round = 0; round < POOL / 4; round++) {
+            leaving.got.reset();
+            assertThatThrownBy(() -> assertDownloads(0, leaving)).hasMessage("the client is gone");
+            awaitThat(() -> gate.getQueueLength() == ReadAhead.DEPTH);
+            gate.release(ReadAhead.DEPTH);
+            awaitThat(() -> pool.inUse() == 0);
+        }
+    }
+
+    @Test
+    void anEarlyReadThatFailedIsMadeAgainWhenItsTurnComes() throws Exception {
+        given("replica-1", 8 * PIECE, 16 * PIECE);
+        Thread request = Thread.currentThread();
+        AtomicInteger failed = new AtomicInteger();
+        store.beforeRead = () -> {
+            if (!Thread.currentThread().equals(request)) {
+                failed.incrementAndGet();
+                throw new ChunkException(ChunkError.DISK_FAILED, "told to fail");
+            }
+        };
+
+        assertDownloads(0, new Client());
+        assertThat(failed).hasPositiveValue();
+    }
+
+    @Test
+    void allTransfersTogetherReadAheadIntoAQuarterOfTheBuffers() throws Exception {
+        given("replica-1", 12 * PIECE, 16 * PIECE);
+        for (int i = 0; i < 10; i++) {
+            pausedAfter(2);
+        }
+
+        awaitThat(() -> store.bytesRead.sum() == (2L * 10 + POOL / 4) * PIECE);
+        assertThat(pool.inUse()).isEqualTo(10 + POOL / 4);
+    }
+
+    @Test
+    void stalledTransfersLoseWhatTheyReadAheadToOneThatRunsAndGoOnLater() throws Exception {
+        given("replica-1", 12 * PIECE, 16 * PIECE);
+        List<SourceBody> stalled = List.of(pausedAfter(2), pausedAfter(2), pausedAfter(2), pausedAfter(2));
+        awaitThat(() -> store.bytesRead.sum() == 4 * 6L * PIECE && pool.inUse() == 4 + POOL / 4);
+        time.advance(ReadAheadShare.STALL.plusMillis(1));
+
+        SourceBody running = pausedAfter(2);
+        awaitThat(() -> pool.inUse() == 4 + 1 + ReadAhead.DEPTH);
+        running.close();
+        awaitThat(() -> pool.inUse() == 4);
+
+        for (SourceBody slow : stalled) {
+            assertThat(slow.read()).isEqualTo(ByteBuffer.wrap(content, 2 * PIECE, PIECE));
+        }
+        assertThat(pool.inUse()).as("nothing is read ahead for slow clients").isEqualTo(4);
+    }
+
+    @Test
+    void whenBuffersGetShortAllThatWasReadAheadIsGivenUp() throws Exception {
+        given("replica-1", 12 * PIECE, 16 * PIECE);
+        for (int i = 0; i < 4; i++) {
+            pausedAfter(2);
+        }
+        awaitThat(() -> pool.inUse() == 4 + POOL / 4);
+
+        // No time passes, so none of them counts as stalled. Every buffer can be had all the same.
+        for (int i = 4; i < POOL - 1; i++) {
+            pausedAfter(1);
+        }
+        awaitThat(() -> pool.inUse() == POOL - 1);
+        assertDownloads(0, new Client());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,0", "3,3", "0,2", "1,4"})
+    void aDegradedDownloadReadsEachRowOnce(int lost, int lostToo) throws Exception {
+        given("ec-4+2", 16 * PIECE, 16 * PIECE);
+        for (int index : new int[] {lost, lostToo}) {
+            store.faults.put(members.get(index).disk(), Set.of(Fault.UNAVAILABLE));
+            health.slow(members.get(index).place(), Duration.ofSeconds(1));
+        }
+
+        assertDownloads(0, new Client());
+        assertThat(store.bytesRead.sum()).isBetween(16L * PIECE, (16 + downloads.hedges()) * PIECE);
+    }
+}

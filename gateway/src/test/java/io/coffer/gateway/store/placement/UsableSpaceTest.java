@@ -1,0 +1,42 @@
+package io.coffer.gateway.store.placement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.NodeId;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class UsableSpaceTest {
+    private static final NodeId NODE = new NodeId(new UUID(1, 1));
+
+    private static DiskId id(int number) {
+        return new DiskId(new UUID(2, number));
+    }
+
+    private static Disk disk(int number, Disk.State state, long total, long free) {
+        return new Disk(id(number), NODE, "/disk" + number, state, total, free);
+    }
+
+    @Test
+    void everyDiskCountsOnlyForWhatItCanDo() {
+        ClusterMap map = ClusterMap.of(
+                1,
+                List.of(new Node(NODE, "site/rack/node", "")),
+                List.of(
+                        disk(1, Disk.State.HEALTHY, 1000, 600),
+                        disk(2, Disk.State.HEALTHY, 1000, 400),
+                        disk(3, Disk.State.READ_ONLY, 1000, 500),
+                        disk(4, Disk.State.FAILED, 1000, 900),
+                        disk(5, Disk.State.HEALTHY, 7000, 7000)),
+                List.of());
+        assertThat(UsableSpace.of(map, "replica-1")).isEqualTo(new UsableSpace(10_000, 8000));
+        assertThat(UsableSpace.of(map, "replica-2")).isEqualTo(new UsableSpace(3000, 1000));
+        assertThat(UsableSpace.of(map, "ec-2+1")).isEqualTo(new UsableSpace(3000, 800));
+        assertThat(UsableSpace.of(map, "none")).isEqualTo(new UsableSpace(0, 0));
+    }
+}
