@@ -100,7 +100,7 @@
     <!-- Builds that want the program only set it. -->
     <coffer.skipTestCompile>false</coffer.skipTestCompile>
     <coffer.classes>classes</coffer.classes>
-    <!-- The tags of the tests that run, and whether they take all seeds and rounds (docs/testing.md). -->
+    <!-- The tags of the tests that run, and whether they take all seeds and rounds (docs/internals/testing.md). -->
     <coffer.tags>none() | quick</coffer.tags>
     <coffer.thorough>false</coffer.thorough>
     <!-- Modules with benchmarks set it to false; see the profile bench. -->

@@ -1,5 +1,5 @@
 # A gateway: speaks S3. Stateless: any number, behind a load balancer.
-# Every key has a default; docs/operations/configure.md explains them all.
+# Every key has a default; docs/deploy/configure.md explains them all.
 
 node:
   # Unique in the cluster.
@@ -39,11 +39,11 @@ shutdown:
   drain: 3s
 
 # Encryption of objects: 32 bytes in base64 (openssl rand -base64 32), without which encrypted data is lost. With it, everything is encrypted.
-# docs/operations/encryption.md
+# docs/use/encryption.md
 #encryption:
 #  root-key-file: /etc/coffer/root.key
 
-# The audit log is written to files in node.directory. It can go to syslog or a webhook as well: docs/operations/audit.md
+# The audit log is written to files in node.directory. It can go to syslog or a webhook as well: docs/operate/audit.md
 #audit:
 #  syslog:
 #    address: tls://logs.example.org:6514

@@ -1,4 +1,4 @@
-# Everything in one process. Every key has a default; docs/operations/configure.md explains them all.
+# Everything in one process. Every key has a default; docs/deploy/configure.md explains them all.
 
 # One directory for each disk; the first also keeps the metadata and the keys.
 directories:
@@ -19,7 +19,7 @@ storage:
   protection: ""
 
 # Encryption of objects: 32 bytes in base64 (openssl rand -base64 32), without which encrypted data is lost. With it, everything is encrypted.
-# docs/operations/encryption.md
+# docs/use/encryption.md
 #encryption:
 #  root-key-file: /etc/coffer/root.key
 

@@ -2,6 +2,7 @@ package io.coffer.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.GeneratedPage;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.Route;
 import java.io.IOException;
@@ -11,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/protocol/compatibility.md} is written from the catalogue: run with {@code -Dcoffer.docs=write} after changing it. */
+/** {@code docs/reference/compatibility.md} is written from the catalogue: run with {@code -Dcoffer.docs=write} after changing it. */
 class CompatibilityPageTest {
 
     private static final String DIFFERENCES = """
@@ -22,11 +23,11 @@ class CompatibilityPageTest {
               has the headers that are known by then: those of the encryption, but no `x-amz-version-id` and no `x-amz-expiration`.
             - CompleteMultipartUpload with `If-None-Match: *` is refused with 409 when the object was deleted during the upload. In a bucket without versions
               it is not if that object was also created during the upload, or if the upload began before an upgrade from the first release was finished.
-            - SHA-512, MD5 and XXHASH checksums are refused with 501 `NotImplemented` in a cluster whose [upgrade](../operations/upgrade.md) from the first
+            - SHA-512, MD5 and XXHASH checksums are refused with 501 `NotImplemented` in a cluster whose [upgrade](../operate/upgrade.md) from the first
               release isn't finished.
             - ListMultipartUploads takes any upload's id as `upload-id-marker`, also of one that was aborted since the last page; Amazon refuses ids that don't
               belong to the key.
-            - In a cluster whose [upgrade](../operations/upgrade.md) from the first release isn't finished, GetObjectLegalHold answers `OFF` also for an object that
+            - In a cluster whose [upgrade](../operate/upgrade.md) from the first release isn't finished, GetObjectLegalHold answers `OFF` also for an object that
               never had a legal hold, and GetObject and HeadObject tell of a hold only while it is on.
             - A header without a value is taken as absent, as at Amazon, except where that could store something else than was meant: conditions of writes,
               digests and checksums, and the source or offset of a write.
@@ -37,7 +38,7 @@ class CompatibilityPageTest {
 
     @Test
     void thePageSaysWhatTheCatalogueSays() throws IOException {
-        GeneratedPage.assertCurrent("protocol/compatibility.md", render());
+        GeneratedPage.assertCurrent("reference/compatibility.md", render());
     }
 
     @Test

@@ -35,7 +35,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** A cluster of processes loses all its metaservers while clients write, and is restored by the commands of docs/operations/restore.md. */
+/** A cluster of processes loses all its metaservers while clients write, and is restored by the commands of docs/operate/restore.md. */
 @OwnCluster
 @Tag(Suite.UPGRADE)
 class ClusterRestoreIT {
@@ -123,7 +123,7 @@ class ClusterRestoreIT {
     /** Runs the command of a page that has these words, with the paths of this test. */
     private String run(ClusterProcesses cluster, String page, String words) throws Exception {
         String line = Files.readString(
-                        Checkout.directory().resolve("docs/operations").resolve(page))
+                        Checkout.directory().resolve("docs/operate").resolve(page))
                 .lines()
                 .map(String::strip)
                 .filter(text -> text.startsWith("./coffer ") && text.contains(words))

@@ -32,7 +32,7 @@ import org.w3c.dom.NodeList;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The public S3 tests of the Ceph project: exactly those fail that {@code docs/protocol/conformance.md} lists, none hangs, and none meets an
+ * The public S3 tests of the Ceph project: exactly those fail that {@code docs/reference/conformance.md} lists, none hangs, and none meets an
  * internal error. Skipped unless {@code S3_TESTS_CHECKOUT} names a checkout of them.
  */
 @OwnStore
@@ -98,7 +98,7 @@ class ConformanceIT {
 
     /** What the page says. */
     private static Set<String> listed() throws IOException {
-        return LISTED.matcher(Files.readString(Checkout.directory().resolve("docs/protocol/conformance.md")))
+        return LISTED.matcher(Files.readString(Checkout.directory().resolve("docs/reference/conformance.md")))
                 .results()
                 .map(row -> row.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));

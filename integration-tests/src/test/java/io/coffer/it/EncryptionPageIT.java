@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
-/** Does what {@code docs/operations/encryption.md} says, in its words. */
+/** Does what {@code docs/use/encryption.md} says, in its words. */
 @OwnStore
 @Tag(Suite.FEATURES)
 @Tag(Suite.CI)
@@ -37,7 +37,7 @@ class EncryptionPageIT {
 
     @BeforeEach
     void readPage() throws IOException {
-        page = Files.readString(Checkout.directory().resolve("docs/operations/encryption.md"));
+        page = Files.readString(Checkout.directory().resolve("docs/use/encryption.md"));
     }
 
     /** The commands of the page that begin like this, in order. */

@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs every command of {@code docs/operations/erasure-coding.md} under load. Before its last one stops the cluster, more is done to the nodes, because
+ * Runs every command of {@code docs/start/erasure-coding.md} under load. Before its last one stops the cluster, more is done to the nodes, because
  * starting another cluster would take longer than that.
  */
 @OwnCluster
@@ -49,7 +49,7 @@ class ErasureCodingPageIT {
                         .anyMatch(path -> Files.isExecutable(Path.of(path, "aws"))),
                 "the AWS CLI is not installed");
         int port = ClusterProcesses.freeRow(2);
-        page = new PageCommands("docs/operations/erasure-coding.md", directory, port, MixedLoad.rootKey(directory));
+        page = new PageCommands("docs/start/erasure-coding.md", directory, port, MixedLoad.rootKey(directory));
         try {
             page.run("cluster start --dataservers 6 --protection ec-4+2", "--metaservers 1 --s3-port " + port, 0);
             cluster = ClusterProcesses.in(directory.resolve("cluster"));

@@ -21,7 +21,7 @@ import org.awaitility.Awaitility;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A cluster with a host for each process, set up the way docs/operations/cluster.md tells: the first metaserver founds it, each other
+ * A cluster with a host for each process, set up the way docs/start/local-cluster.md tells: the first metaserver founds it, each other
  * process joins with a token. Every process that is left is killed at the end.
  */
 public final class JoinedCluster implements AutoCloseable {

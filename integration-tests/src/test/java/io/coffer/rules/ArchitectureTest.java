@@ -24,13 +24,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Who may use whom and what: the direction of the modules, and the table of packages in {@code docs/architecture.md}. */
+/** The allowed dependencies: between modules, between the layers of the gateway, and on libraries. */
 final class ArchitectureTest {
     static final JavaClasses COFFER = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -38,6 +41,19 @@ final class ArchitectureTest {
             .importPackages("io.coffer");
 
     private static final PackageTable TABLE = PackageTable.of(Checkout.here());
+
+    /** From the top to the bottom. */
+    private static final List<String> LAYERS =
+            List.of("gateway.api", "gateway.feature", "gateway.access", "gateway.store", "gateway.core");
+
+    private static final Pattern FRONT_END_OR_FEATURE =
+            Pattern.compile("io\\.coffer\\.gateway\\.(api|feature)\\.([a-z0-9]+)\\.");
+
+    private static final Set<String> NEIGHBOURS = Set.of(
+            "minio uses s3", // Both are served at one address, and parse requests alike.
+            "admin uses web", // It sends downloads as a delivery host does.
+            "website uses delivery",
+            "delivery uses accesslog");
 
     /** What each name in the table's last column stands for: packages ({@code ..} at the end) and single classes. */
     private static final Map<String, Set<String>> LIBRARIES = Map.ofEntries(
@@ -115,40 +131,55 @@ final class ArchitectureTest {
         check(slices().matching("io.coffer.(**)").should().beFreeOfCycles());
     }
 
-    /** Both know {@code gateway.request}; how senders are told and what is allowed is the business of {@code gateway.auth} alone. */
+    /** Operations know the request, but only {@code gateway.access.auth} identifies senders and decides on access. */
     @Test
     void operationsDoNotKnowHowRequestsAreAllowed() {
         check(noClasses()
                 .that()
-                .resideInAnyPackage(packages("gateway.s3"))
+                .resideInAnyPackage(packages("gateway.api.s3"))
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage(packages("gateway.auth")));
+                .resideInAnyPackage(packages("gateway.access.auth")));
     }
 
-    /** What a request passes on its way to an operation, and what operations are built from, works without them. */
     @Test
-    void whatOperationsStandOnDoesNotKnowThem() {
-        check(noClasses()
+    void aLayerOfTheGatewayUsesOnlyThoseBelowIt() {
+        for (int top = 0; top < LAYERS.size(); top++) {
+            String[] allowed = packages(LAYERS.subList(top, LAYERS.size()).toArray(String[]::new));
+            check(noClasses()
+                    .that()
+                    .resideInAnyPackage(allowed[0])
+                    .should()
+                    .dependOnClassesThat(resideInAnyPackage("io.coffer.gateway..")
+                            .and(DescribedPredicate.not(resideInAnyPackage(allowed)))));
+        }
+    }
+
+    @Test
+    void everyPackageOfTheGatewayIsInALayer() {
+        check(classes()
                 .that()
-                .resideInAnyPackage(packages(
-                        "gateway.access",
-                        "gateway.auth",
-                        "gateway.client",
-                        "gateway.error",
-                        "gateway.form",
-                        "gateway.header",
-                        "gateway.http",
-                        "gateway.json",
-                        "gateway.kms",
-                        "gateway.payload",
-                        "gateway.placement",
-                        "gateway.request",
-                        "gateway.rewrap",
-                        "gateway.xml"))
+                .resideInAPackage("io.coffer.gateway.*..")
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(packages("gateway.s3")));
+                .resideInAnyPackage(packages(LAYERS.toArray(String[]::new))));
+    }
+
+    @Test
+    void frontEndsAndFeaturesUseTheirNeighboursOnlyWhereListed() {
+        Set<String> used = new TreeSet<>();
+        for (JavaClass user : COFFER) {
+            Matcher from = FRONT_END_OR_FEATURE.matcher(user.getName());
+            if (!from.lookingAt()) {
+                continue;
+            }
+            for (Dependency use : user.getDirectDependenciesFromSelf()) {
+                Matcher to = FRONT_END_OR_FEATURE.matcher(use.getTargetClass().getName());
+                if (to.lookingAt() && to.group(1).equals(from.group(1)) && !to.group(2).equals(from.group(2))) {
+                    used.add(from.group(2) + " uses " + to.group(2));
+                }
+            }
+        }
+        assertThat(used).containsExactlyInAnyOrderElementsOf(NEIGHBOURS);
     }
 
     static Stream<String> libraries() {
@@ -234,7 +265,7 @@ final class ArchitectureTest {
     private static boolean isOperation(JavaClass candidate) {
         return !candidate.isInterface()
                 && candidate.isAssignableTo("io.coffer.gateway.api.s3.operation.Operation")
-                && candidate.getPackageName().startsWith("io.coffer.gateway.s3.operation");
+                && candidate.getPackageName().startsWith("io.coffer.gateway.api.s3.operation");
     }
 
     private static JavaClass outermost(JavaClass inner) {

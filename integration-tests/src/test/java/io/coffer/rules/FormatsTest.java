@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What is stored has a page in {@code docs/formats}, and a test that holds its bytes. */
+/** What is stored has a page in {@code docs/internals/formats}, and a test that holds its bytes. */
 final class FormatsTest {
-    private static final String PAGES = "docs/formats/";
+    private static final String PAGES = "docs/internals/formats/";
     private static final String CONTENTS = PAGES + "README.md";
     private static final Pattern PAGE = Pattern.compile("(?m)^\\| \\[[^]]*]\\(([^)]+)\\) \\|.*`\\w+FormatTest`.* \\|$");
     private static final Pattern TEST = Pattern.compile("`(\\w+FormatTest)`");

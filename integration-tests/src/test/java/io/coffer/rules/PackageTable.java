@@ -1,34 +1,39 @@
 package io.coffer.rules;
 
-import java.util.LinkedHashMap;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** The table of packages in {@code docs/architecture.md}, from which the rules are taken. */
-record PackageTable(Map<String, Row> rows) {
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z0-9.]+)` \\| (.+?) \\|(.*)\\|\\s*$");
+/** The packages as their {@code package-info.java} describe them: a sentence, and the restricted libraries that each may use. */
+record PackageTable(SortedMap<String, Row> rows) {
+    private static final Pattern PACKAGE_INFO = Pattern.compile(
+            "/\\*\\*(?<job>.*?)(?:<p>May use: (?<libraries>[^*]*)\\.\\s*)?\\*/.*?@NullMarked\\s+package io\\.coffer\\.(?<name>[a-z0-9.]+);",
+            Pattern.DOTALL);
 
-    /** What one package is for, and which restricted libraries it may use. */
-    record Row(String sentence, List<String> libraries) {}
+    record Row(String job, List<String> libraries) {}
 
     static PackageTable of(Checkout checkout) {
-        String page = Checkout.read(checkout.root.resolve("docs/architecture.md"));
-        Map<String, Row> rows = new LinkedHashMap<>();
-        Matcher row = ROW.matcher(page.substring(page.indexOf("## The packages")));
-        while (row.find()) {
-            List<String> libraries = Stream.of(row.group(3).split(","))
-                    .map(String::strip)
-                    .filter(library -> !library.isEmpty())
-                    .toList();
-            rows.put(row.group(1), new Row(row.group(2), libraries));
-        }
-        if (rows.isEmpty()) {
-            throw new IllegalStateException("no table of packages in docs/architecture.md");
+        SortedMap<String, Row> rows = new TreeMap<>();
+        for (Path info : checkout.files(name -> name.contains("/src/main/") && name.endsWith("/package-info.java"))) {
+            Matcher parts = PACKAGE_INFO.matcher(Checkout.read(info));
+            if (parts.find()) {
+                String libraries = parts.group("libraries");
+                rows.put(
+                        parts.group("name"),
+                        new Row(markdown(parts.group("job")), libraries == null ? List.of() : List.of(libraries.split(", "))));
+            }
         }
         return new PackageTable(rows);
+    }
+
+    private static String markdown(String javadoc) {
+        return javadoc.replaceAll("\\s*\\n\\s*\\*?\\s*", " ")
+                .replaceAll("\\{@(?:code|link) ([^}]*)}", "`$1`")
+                .replaceAll("\\s+", " ")
+                .strip();
     }
 
     /** Full names of the packages that may use {@code library}. */
@@ -37,5 +42,20 @@ record PackageTable(Map<String, Row> rows) {
                 .filter(row -> row.getValue().libraries().contains(library))
                 .map(row -> "io.coffer." + row.getKey())
                 .toArray(String[]::new);
+    }
+
+    String toPage() {
+        StringBuilder page = new StringBuilder("""
+                # Packages
+
+                This page is generated from the files `package-info.java` by `TidyTest`. All names begin with `io.coffer`. The last column names the libraries
+                that are forbidden to other packages. The [architecture](architecture.md) explains the layers.
+
+                | Package | Job | May use |
+                | --- | --- | --- |
+                """);
+        rows.forEach((name, row) ->
+                page.append("| `%s` | %s | %s |\n".formatted(name, row.job(), String.join(", ", row.libraries()))));
+        return page.toString();
     }
 }

@@ -2,6 +2,8 @@ package io.coffer.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.GeneratedPage;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,8 +30,6 @@ final class TidyTest {
     /** Written in two halves, so that this file doesn't hold what it looks for. */
     private static final Pattern LATER = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b");
 
-    private static final Pattern PACKAGE_INFO = Pattern.compile(
-            "/\\*\\*(?<sentence>.*?)\\*/.*?@NullMarked\\s+package (?<name>[a-z0-9.]+);", Pattern.DOTALL);
     private static final Pattern LINK = Pattern.compile("\\[[^\\]]*\\]\\(([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern FENCED = Pattern.compile("(?ms)^```.*?^```");
@@ -49,7 +49,7 @@ final class TidyTest {
             Pattern.compile("(?m)^@(OwnStore|OwnCluster|Isolated)\\b|StoreProcess\\.(start|launch)");
     private static final Pattern GROUP = Pattern.compile("(?m)^@[\\w.]*Tag\\(Suite\\.(?!QUICK|CI)");
 
-    private static final String OPERATIONS = "gateway/src/main/java/io/coffer/gateway/s3/operation/";
+    private static final String OPERATIONS = "gateway/src/main/java/io/coffer/gateway/api/s3/operation/";
 
     /** The one source outside our packages: decision 0038. */
     private static final String REPLACED_LIBRARY_CLASS = "/org/apache/ratis/util/AtomicFileOutputStream.java";
@@ -73,46 +73,17 @@ final class TidyTest {
     }
 
     @Test
-    void everyPackageHasTheSentenceThatTheTableGivesIt() {
+    void everyPackageSaysItsJob() throws IOException {
         assertThat(checkout.files(name -> name.endsWith(REPLACED_LIBRARY_CLASS)))
                 .hasSize(1);
-        Map<String, PackageTable.Row> rows = PackageTable.of(checkout).rows();
-        Set<String> withoutSources = new TreeSet<>(rows.keySet());
-        List<String> wrong = new ArrayList<>();
-        Set<Path> packages = checkout.mainSources().stream()
-                .filter(source -> !checkout.name(source).endsWith(REPLACED_LIBRARY_CLASS))
-                .map(Path::getParent)
-                .collect(Collectors.toCollection(TreeSet::new));
-        for (Path folder : packages) {
-            Path info = folder.resolve("package-info.java");
-            Matcher parts = PACKAGE_INFO.matcher(Files.exists(info) ? Checkout.read(info) : "");
-            if (!parts.find()) {
-                wrong.add(checkout.name(folder) + " has no package-info.java with a sentence and @NullMarked");
-                continue;
-            }
-            String name = parts.group("name").substring("io.coffer.".length());
-            PackageTable.Row row = rows.get(name);
-            withoutSources.remove(name);
-            if (row == null) {
-                wrong.add(name + " is missing in the table of docs/architecture.md");
-            } else if (!plain(parts.group("sentence")).equals(plain(row.sentence()))) {
-                wrong.add(name + " says \"" + plain(parts.group("sentence")) + "\", the table \""
-                        + plain(row.sentence()) + "\"");
-            }
-        }
-        withoutSources.forEach(name -> wrong.add(name + " is in the table of docs/architecture.md and has no sources"));
-        assertThat(wrong).isEmpty();
-    }
-
-    /** A sentence without mark-up, capitals and full stop, which differ between Javadoc and Markdown. */
-    private static String plain(String sentence) {
-        return sentence.replaceAll("\\s*\\n\\s*\\*?\\s*", " ")
-                .replaceAll("\\{@(?:code|link) ([^}]*)}", "$1")
-                .replace("`", "")
-                .replaceAll("\\s+", " ")
-                .strip()
-                .replaceAll("\\.$", "")
-                .toLowerCase(Locale.ROOT);
+        PackageTable table = PackageTable.of(checkout);
+        assertThat(checkout.mainSources().stream()
+                        .filter(source -> !checkout.name(source).endsWith(REPLACED_LIBRARY_CLASS))
+                        .map(source -> checkout.name(source.getParent()).replaceFirst(".*/io/coffer/", "").replace('/', '.'))
+                        .distinct())
+                .as("packages, each of which needs a package-info.java with a sentence and @NullMarked")
+                .containsExactlyInAnyOrderElementsOf(table.rows().keySet());
+        GeneratedPage.assertCurrent("internals/packages.md", table.toPage());
     }
 
     @Test
@@ -173,7 +144,7 @@ final class TidyTest {
         Map<String, List<Path>> sources = checkout.files(name -> name.endsWith(".java")).stream()
                 .collect(Collectors.groupingBy(file -> file.getFileName().toString()));
         List<MatchResult> named = CLASS_AND_MEMBER
-                .matcher(Checkout.read(checkout.root.resolve("docs/extending.md")))
+                .matcher(Checkout.read(checkout.root.resolve("docs/internals/extending.md")))
                 .results()
                 .toList();
         assertThat(named).hasSizeGreaterThan(20);
@@ -187,7 +158,7 @@ final class TidyTest {
             }
         }
         assertThat(missing)
-                .as("names in docs/extending.md that the sources don't have")
+                .as("names in docs/internals/extending.md that the sources don't have")
                 .isEmpty();
     }
 
@@ -223,7 +194,7 @@ final class TidyTest {
 
     @Test
     void everyS3ErrorIsAnsweredSomewhere() {
-        Path catalogue = checkout.root.resolve("gateway/src/main/java/io/coffer/gateway/error/RequestError.java");
+        Path catalogue = checkout.root.resolve("gateway/src/main/java/io/coffer/gateway/core/error/RequestError.java");
         String code = checkout.mainSources().stream()
                 .filter(source -> !source.equals(catalogue))
                 .map(Checkout::read)

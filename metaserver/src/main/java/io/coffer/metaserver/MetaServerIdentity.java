@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Whose a metaserver's directory is: what its {@code identity} file says. See {@code docs/formats/raft-storage.md}. */
+/** Whose a metaserver's directory is: what its {@code identity} file says. See {@code docs/internals/formats/raft-storage.md}. */
 public record MetaServerIdentity(ClusterId cluster, NodeId node) {
     private static final Logger LOG = LoggerFactory.getLogger(MetaServerIdentity.class);
     private static final String FILE = "identity";

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The backups of one cluster in one place. Each content is there once, however many backups have it. One program at a time writes or deletes;
- * everybody may read meanwhile. Layout: {@code docs/formats/backup.md}. Thread-safe; the target stays its owner's to close.
+ * everybody may read meanwhile. Layout: {@code docs/internals/formats/backup.md}. Thread-safe; the target stays its owner's to close.
  */
 public final class BackupRepository {
     private static final Logger LOG = LoggerFactory.getLogger(BackupRepository.class);

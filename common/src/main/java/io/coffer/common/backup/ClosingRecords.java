@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Closing records and the tables of files that they lead to, as messages. Layout: {@code docs/formats/backup.md}. */
+/** Closing records and the tables of files that they lead to, as messages. Layout: {@code docs/internals/formats/backup.md}. */
 final class ClosingRecords {
     private ClosingRecords() {}
 

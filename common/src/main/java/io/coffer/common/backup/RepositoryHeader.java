@@ -18,7 +18,7 @@ import java.util.zip.CRC32C;
 
 /**
  * What opens a repository, and whose it is. There are two copies, because without it all backups are lost. Layout:
- * {@code docs/formats/backup.md}.
+ * {@code docs/internals/formats/backup.md}.
  */
 record RepositoryHeader(BackupMessages.RepositoryHeader message) {
     static final String NAME = "repository";

@@ -13,7 +13,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The key of a repository, which seals contents under their names and makes names of contents. Where nothing is encrypted everybody may know it,
- * and a seal proves only that nothing was damaged. Layout: {@code docs/formats/backup.md}. Thread-safe.
+ * and a seal proves only that nothing was damaged. Layout: {@code docs/internals/formats/backup.md}. Thread-safe.
  */
 final class RepositoryKey {
     static final int BYTES = 32;

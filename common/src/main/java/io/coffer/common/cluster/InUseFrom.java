@@ -10,7 +10,7 @@ import java.util.Map;
 /**
  * Reads from the options in the {@code .proto} files from which cluster version a command, field or constant may be stored. Leaders refuse commands
  * that their group's version doesn't allow, so that no member of an earlier release ever meets them; rules that store a later field ask for the
- * version themselves. See {@code docs/formats/cluster-version.md}.
+ * version themselves. See {@code docs/internals/formats/cluster-version.md}.
  */
 public final class InUseFrom {
     private InUseFrom() {}

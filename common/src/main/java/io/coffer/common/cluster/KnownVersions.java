@@ -2,7 +2,7 @@ package io.coffer.common.cluster;
 
 /**
  * The versions of a cluster that a program knows. A cluster version is a number that says which commands, fields and stored formats are in use; it
- * rises when an operator wants it and every node knows the next one. See {@code docs/formats/cluster-version.md}.
+ * rises when an operator wants it and every node knows the next one. See {@code docs/internals/formats/cluster-version.md}.
  */
 public record KnownVersions(int oldest, int newest) {
     /** Of clusters that never heard of versions. */

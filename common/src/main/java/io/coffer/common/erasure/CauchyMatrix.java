@@ -8,7 +8,7 @@ import java.util.Arrays;
 /**
  * The generator matrix of a code, which is the one that {@code gf_gen_cauchy1_matrix} of Intel's ISA-L makes. Row {@code r} says how cell
  * {@code r} is made of the data cells: the identity for a data cell, and {@code 1 / (r xor column)} for a parity cell. A row does not
- * depend on how many parity cells there are. The matrix is a stored format: see {@code docs/formats/erasure-code.md}.
+ * depend on how many parity cells there are. The matrix is a stored format: see {@code docs/internals/formats/erasure-code.md}.
  */
 record CauchyMatrix(int data) {
     int at(int row, int column) {

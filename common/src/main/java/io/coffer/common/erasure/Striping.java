@@ -5,7 +5,7 @@ package io.coffer.common.erasure;
  * of every row belongs to chunk {@code i}. The cells of the last row shrink so that it needs fewer than {@code data} zeros at its end. All
  * chunks of an extent, those with parity included, therefore have the same length, and none is empty.
  *
- * <p>This layout is a stored format: see {@code docs/formats/erasure-code.md}.
+ * <p>This layout is a stored format: see {@code docs/internals/formats/erasure-code.md}.
  *
  * @param data the number of chunks that hold the extent's own bytes
  */

@@ -22,7 +22,7 @@ import org.bouncycastle.util.IPAddress;
 
 /**
  * What a node proves who it is with, and knows the others by. Kept in one file, so that key and certificate are always each other's:
- * {@code docs/formats/node-identity.md}.
+ * {@code docs/internals/formats/node-identity.md}.
  *
  * @param chain its certificate, then those between it and the authority (none so far)
  * @param authority the certificate that every node's chain must end in

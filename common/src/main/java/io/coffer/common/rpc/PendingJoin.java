@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * What a node that is about to join has decided: kept until the join is done, so that a crash on the way is followed by the same
- * request. {@code docs/formats/node-identity.md} describes the file.
+ * request. {@code docs/internals/formats/node-identity.md} describes the file.
  *
  * @param request PKCS#10 for the key, with the node's id for its subject
  */

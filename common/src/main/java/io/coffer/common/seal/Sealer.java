@@ -12,7 +12,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Seals secrets with the cluster's key, so that metadata alone gives none away. What the secret is of is authenticated with it: one
- * that was moved elsewhere doesn't open. Layout: {@code docs/formats/sealed-secret.md}. Thread-safe.
+ * that was moved elsewhere doesn't open. Layout: {@code docs/internals/formats/sealed-secret.md}. Thread-safe.
  */
 public final class Sealer {
     private static final byte VERSION = 1;

@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The bytes of {@code docs/formats/backup.md}: a repository with one backup of one file, as names with their contents behind them. */
+/** The bytes of {@code docs/internals/formats/backup.md}: a repository with one backup of one file, as names with their contents behind them. */
 final class BackupFormatTest {
     private static final String PLAIN = """
             backups/20270115t080000-8aa2d790

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Whatever the log or a row can hold has a version of the cluster from which on it may be used. A command or field that fails here is new: give it
- * the option {@code since_version}, as docs/extending.md describes.
+ * the option {@code since_version}, as docs/internals/extending.md describes.
  */
 class InUseFromTest {
     /** What servers may ignore that don't know it, as no row depends on it. */

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Holds what {@code docs/formats/erasure-code.md} describes: the parity, and where the bytes of an extent lie. */
+/** Holds what {@code docs/internals/formats/erasure-code.md} describes: the parity, and where the bytes of an extent lie. */
 class ErasureCodeFormatTest {
     /**
      * The digests come from a C program linked with Intel's ISA-L 2.30. It filled k cells as {@link Rows#cells} does, called

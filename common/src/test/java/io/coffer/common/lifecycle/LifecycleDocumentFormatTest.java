@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/formats/lifecycle-document.md}. */
+/** {@code docs/internals/formats/lifecycle-document.md}. */
 final class LifecycleDocumentFormatTest {
     private static final String GOLDEN = "0a0f" + "0a026964" + "1001" + "1801" + "22030a0170" + "2807"
             + "0a2a" + "0a0162"

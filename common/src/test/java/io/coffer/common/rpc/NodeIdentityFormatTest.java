@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The files of docs/formats/node-identity.md, of a cluster that exists nowhere else. */
+/** The files of docs/internals/formats/node-identity.md, of a cluster that exists nowhere else. */
 final class NodeIdentityFormatTest {
     private static final ClusterId CLUSTER = ClusterId.parse("00112233-4455-6677-8899-aabbccddeeff");
     private static final NodeId NODE = NodeId.parse("01234567-89ab-cdef-0123-456789abcdef");

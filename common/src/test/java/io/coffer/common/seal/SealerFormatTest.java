@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** Holds {@code docs/formats/sealed-secret.md}. */
+/** Holds {@code docs/internals/formats/sealed-secret.md}. */
 final class SealerFormatTest {
     private static final HexFormat HEX = HexFormat.of();
 

@@ -1,7 +1,7 @@
 package io.coffer.common.suite;
 
 /**
- * The JUnit tags that decide when a test runs; docs/testing.md explains them. A test without a tag runs in every build. A slow test has the tag
+ * The JUnit tags that decide when a test runs; docs/internals/testing.md explains them. A test without a tag runs in every build. A slow test has the tag
  * of its group, and may also have {@link #QUICK} or {@link #CI}.
  */
 public final class Suite {

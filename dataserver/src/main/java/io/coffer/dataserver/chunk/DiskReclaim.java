@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Gives the space of dead records back, in small steps. See docs/formats/segment.md, "Space coming back". Used by one thread at a time.
+ * Gives the space of dead records back, in small steps. See docs/internals/formats/segment.md, "Space coming back". Used by one thread at a time.
  */
 public final class DiskReclaim {
     private final ChunkReads reads;

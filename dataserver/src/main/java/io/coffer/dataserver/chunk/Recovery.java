@@ -36,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the index up to what is in the segments, before a disk is used. See docs/formats/segment.md, "Reading a segment back". Used by one
+ * Brings the index up to what is in the segments, before a disk is used. See docs/internals/formats/segment.md, "Reading a segment back". Used by one
  * thread.
  *
  * <p>Two passes over what the index doesn't cover. The first reads headers and learns up to which commit everything was durable;

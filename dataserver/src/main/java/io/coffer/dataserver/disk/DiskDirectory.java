@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A directory that is known to be this node's disk, and locked. See docs/formats/disk-identity.md.
+ * A directory that is known to be this node's disk, and locked. See docs/internals/formats/disk-identity.md.
  *
  * <p>Nothing is written into a directory before it is known to be ours, or empty.
  */

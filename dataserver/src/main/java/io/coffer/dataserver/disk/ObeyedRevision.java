@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The highest revision of the cluster map that this disk's node has obeyed, kept on the disk: metadata with a lower one were restored from
- * an older copy, and don't know everything that was stored here. See docs/formats/disk-identity.md. Thread-safe.
+ * an older copy, and don't know everything that was stored here. See docs/internals/formats/disk-identity.md. Thread-safe.
  */
 final class ObeyedRevision {
     static final String FILE_NAME = "obeyed";

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** The checksums of a record's blocks, tied to its header. See docs/formats/segment.md. */
+/** The checksums of a record's blocks, tied to its header. See docs/internals/formats/segment.md. */
 public final class BlockTable {
     private BlockTable() {}
 

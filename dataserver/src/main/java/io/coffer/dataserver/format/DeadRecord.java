@@ -2,7 +2,7 @@ package io.coffer.dataserver.format;
 
 import java.nio.ByteBuffer;
 
-/** A record that nothing needs any more, to be erased. See docs/formats/chunk-index.md. */
+/** A record that nothing needs any more, to be erased. See docs/internals/formats/chunk-index.md. */
 public record DeadRecord(long number, RecordPlace place, long recordBytes) {
     private static final int BYTES = 32;
 

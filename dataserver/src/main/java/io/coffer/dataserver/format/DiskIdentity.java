@@ -6,7 +6,7 @@ import io.coffer.common.id.NodeId;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 
-/** Whose a disk is. See docs/formats/disk-identity.md. */
+/** Whose a disk is. See docs/internals/formats/disk-identity.md. */
 public record DiskIdentity(ClusterId cluster, NodeId node, DiskId disk, long createdMillis) {
     public static final String FILE_NAME = "identity";
     public static final int BYTES = 128;

@@ -3,7 +3,7 @@ package io.coffer.dataserver.format;
 import java.nio.ByteBuffer;
 
 /**
- * The index's counters. See docs/formats/chunk-index.md.
+ * The index's counters. See docs/internals/formats/chunk-index.md.
  *
  * @param closed whether the disk was closed in order, so that nothing lies behind the covered positions
  * @param durableBefore every commit up to this sequence had finished

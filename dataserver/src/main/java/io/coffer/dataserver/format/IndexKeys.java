@@ -4,7 +4,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import java.nio.ByteBuffer;
 
-/** The keys of the index. See docs/formats/chunk-index.md. */
+/** The keys of the index. See docs/internals/formats/chunk-index.md. */
 public final class IndexKeys {
     public static final byte CHUNK = 'C';
     public static final byte SEGMENT = 'S';

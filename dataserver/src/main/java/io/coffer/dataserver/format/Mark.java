@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An entry of a marks record. See docs/formats/segment.md. */
+/** An entry of a marks record. See docs/internals/formats/segment.md. */
 public sealed interface Mark {
     int BYTES = 40;
 

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * The start of a record. See docs/formats/segment.md.
+ * The start of a record. See docs/internals/formats/segment.md.
  *
  * @param sequence of the record's commit on its disk
  * @param durableBefore every commit up to this sequence had finished when the header was made

@@ -2,7 +2,7 @@ package io.coffer.dataserver.format;
 
 import io.coffer.common.checksum.BlockChecksums;
 
-/** How long the parts of a record are. See docs/formats/segment.md. */
+/** How long the parts of a record are. See docs/internals/formats/segment.md. */
 public final class RecordLayout {
     public static final int ALIGNMENT = 4096;
     public static final int HEADER_BYTES = 256;

@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where each chunk of a disk is. See docs/formats/chunk-index.md. Thread-safe, with one writer at a time.
+ * Where each chunk of a disk is. See docs/internals/formats/chunk-index.md. Thread-safe, with one writer at a time.
  *
  * <p>What is durable is a prefix of the batches applied; after {@link #flush}, all of them.
  */

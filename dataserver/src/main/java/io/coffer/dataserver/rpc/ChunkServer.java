@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves this node's chunks to the other processes. See docs/protocol/chunk-transport.md. */
+/** Serves this node's chunks to the other processes. See docs/internals/chunk-transport.md. */
 public final class ChunkServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkServer.class);
     private static final int BACKLOG = 1024;

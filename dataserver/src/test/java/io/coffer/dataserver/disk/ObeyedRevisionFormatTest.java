@@ -6,7 +6,7 @@ import io.coffer.common.io.fault.CrashableFileSystem;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** The file {@code obeyed} of docs/formats/disk-identity.md. */
+/** The file {@code obeyed} of docs/internals/formats/disk-identity.md. */
 final class ObeyedRevisionFormatTest {
     private static final byte[] GOLDEN = "coffer-obeyed: 1\nrevision: 70\n".getBytes(StandardCharsets.US_ASCII);
 

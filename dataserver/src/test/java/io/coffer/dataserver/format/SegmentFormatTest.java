@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
-/** The bytes of docs/formats/disk-identity.md and segment.md. */
+/** The bytes of docs/internals/formats/disk-identity.md and segment.md. */
 final class SegmentFormatTest {
     private static final DiskId DISK = new DiskId(new UUID(0x3132333435363738L, 0x4142434445464748L));
     private static final SegmentHeader SEGMENT =

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The configuration of {@code coffer dataserver}. docs/operations/configure.md explains each key.
+ * The configuration of {@code coffer dataserver}. docs/deploy/configure.md explains each key.
  *
  * @param disks one directory for each disk
  * @param chunks for gateways, metaservers and the other dataservers

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Dismissal {
     /**
-     * The exit code, which docs/operations/join.md and the units of systemd name: "permission denied" in sysexits.h. No JVM ends with it by
+     * The exit code, which docs/deploy/join.md and the units of systemd name: "permission denied" in sysexits.h. No JVM ends with it by
      * itself; 3, for one, means that it ran out of memory and has to be started again.
      */
     public static final int EXIT_CODE = 77;

@@ -14,7 +14,7 @@ import io.coffer.gateway.core.switches.Switches;
 import java.time.Duration;
 
 /**
- * The configuration of {@code coffer gateway}. docs/operations/configure.md explains each key.
+ * The configuration of {@code coffer gateway}. docs/deploy/configure.md explains each key.
  *
  * @param advertise the name or address under which S3 is reached, for the cluster map; empty as for {@link Listen}
  * @param readFiles whether chunks of dataservers on the same host are read out of their files where that is possible

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The configuration of {@code coffer metaserver}. docs/operations/configure.md explains each key.
+ * The configuration of {@code coffer metaserver}. docs/deploy/configure.md explains each key.
  *
  * @param initialize whether this one founds the cluster, if it has none yet; exactly one of the first metaservers
  * @param rpc for gateways, dataservers and the other metaservers

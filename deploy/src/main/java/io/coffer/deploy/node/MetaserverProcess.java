@@ -257,7 +257,7 @@ final class MetaserverProcess implements RoleProcess {
             throw new StartException("the other metaservers look for the Raft groups of this one at " + known.get()
                     + ", not at " + raft
                     + ": let raft.advertise name what now means another address, and keep the port, "
-                    + "or replace this metaserver by another one (docs/operations/cluster.md)");
+                    + "or replace this metaserver by another one (docs/start/local-cluster.md)");
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /**
  * How far the metadata were when a disk was last told: the file {@code metadata} beside its chunks. Metadata that are behind it are an
- * old copy, which knows nothing of newer chunks. See docs/formats/store-directory.md.
+ * old copy, which knows nothing of newer chunks. See docs/internals/formats/store-directory.md.
  *
  * @param entries the last entry that was applied, of each metadata group
  */

@@ -28,7 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The figures of a process, gathered from its parts when Prometheus asks. docs/operations/metrics.md has a line for each. */
+/** The figures of a process, gathered from its parts when Prometheus asks. docs/reference/metrics.md has a line for each. */
 public final class Metrics implements AutoCloseable {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final S3Metrics requests = new S3Metrics(registry);

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 
 /**
  * The configuration of {@code coffer server}: one file, variables of the environment over it, options of the command line over
- * both. docs/operations/configure.md explains each key.
+ * both. docs/deploy/configure.md explains each key.
  *
  * @param directories one for each disk; the first also keeps the metadata
  */

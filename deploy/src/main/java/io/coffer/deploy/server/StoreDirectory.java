@@ -22,7 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A directory that {@code coffer server} was given. docs/formats/store-directory.md describes it. {@link StoreDirectories} decides
+ * A directory that {@code coffer server} was given. docs/internals/formats/store-directory.md describes it. {@link StoreDirectories} decides
  * what becomes of it: looking at one changes nothing.
  */
 final class StoreDirectory {

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The file {@code cluster.json} of docs/formats/local-cluster.md. */
+/** The file {@code cluster.json} of docs/internals/formats/local-cluster.md. */
 final class ClusterLayoutFormatTest {
     private static final byte[] GOLDEN = """
             {"nodes": [

@@ -46,7 +46,7 @@ final class ComingBackTest {
         }
     }
 
-    /** The walk of docs/operations/recover.md. */
+    /** The walk of docs/operate/recover.md. */
     @Test
     void aClusterThatWasOffForTwoYearsComesBack(@TempDir Path directory) throws Exception {
         try (SmallCluster cluster = new SmallCluster(directory)) {

@@ -87,7 +87,7 @@ class MetricsTest {
             scraped.append(metaserver).append(dataserver).append(gateway);
         }
 
-        String page = Files.readString(checkout().resolve("docs/operations/metrics.md"), StandardCharsets.UTF_8);
+        String page = Files.readString(checkout().resolve("docs/reference/metrics.md"), StandardCharsets.UTF_8);
         assertThat(all(DOCUMENTED, page)).isEqualTo(all(EXPORTED, scraped.toString()));
         String dashboard = Files.readString(checkout().resolve("deploy/grafana/coffer.json"), StandardCharsets.UTF_8);
         assertThat(all(USED, dashboard)).isNotEmpty().isSubsetOf(samples(scraped.toString()));

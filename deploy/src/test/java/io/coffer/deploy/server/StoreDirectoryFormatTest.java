@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of docs/formats/store-directory.md that a store has beside its disks and metadata. */
+/** The files of docs/internals/formats/store-directory.md that a store has beside its disks and metadata. */
 final class StoreDirectoryFormatTest {
     private static final String STORE = """
             coffer-store: 1

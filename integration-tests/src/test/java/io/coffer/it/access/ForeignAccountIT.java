@@ -59,7 +59,7 @@ class ForeignAccountIT {
     private List<Row> rows() throws IOException {
         Pattern line = Pattern.compile("\\| (\\w+) \\| `(\\w+) (/[^`]*)`([^|]*)\\| (?:yes|partly) \\|.*");
         List<Row> rows = new ArrayList<>();
-        for (String text : Files.readAllLines(Checkout.directory().resolve("docs/protocol/compatibility.md"))) {
+        for (String text : Files.readAllLines(Checkout.directory().resolve("docs/reference/compatibility.md"))) {
             Matcher row = line.matcher(text);
             if (row.matches()) {
                 String target = row.group(3)

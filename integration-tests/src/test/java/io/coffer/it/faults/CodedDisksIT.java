@@ -38,7 +38,7 @@ class CodedDisksIT {
     private static final Map<String, String> CODED = Map.of("COFFER_STORAGE_PROTECTION", "ec-4+2");
     private static final String STRIPE = "length-" + (1 << 20);
 
-    // The layout of segments is that of docs/formats.
+    // The layout of segments is that of docs/internals/formats.
     private static final int PAGE = 4096;
     private static final int FIRST_RECORD = 2 * PAGE;
     private static final String CHUNK_RECORD = "COFRRECD\0\1\1";

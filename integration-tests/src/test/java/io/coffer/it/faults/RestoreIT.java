@@ -43,7 +43,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** A store of one process loses its metadata, and gets them back from a backup that was made while clients wrote. Commands as docs/operations have them. */
+/** A store of one process loses its metadata, and gets them back from a backup that was made while clients wrote. Commands as docs/operate have them. */
 @OwnStore
 @Tag(Suite.UPGRADE)
 class RestoreIT {
@@ -72,7 +72,7 @@ class RestoreIT {
     private static List<String> commands() throws IOException {
         List<String> commands = new ArrayList<>();
         for (String page : List.of("backup.md", "restore.md")) {
-            Files.readString(Checkout.directory().resolve("docs/operations").resolve(page))
+            Files.readString(Checkout.directory().resolve("docs/operate").resolve(page))
                     .lines()
                     .map(String::strip)
                     .filter(line -> line.startsWith("./coffer "))

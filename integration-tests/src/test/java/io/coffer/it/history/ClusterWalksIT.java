@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The walks of docs/operations/cluster.md, under load: each admin command that is used here stands on that page. A host of each kind has a
+ * The walks of docs/start/local-cluster.md, under load: each admin command that is used here stands on that page. A host of each kind has a
  * clock that is off, by an hour or by months, which nobody may notice.
  */
 @OwnCluster
@@ -64,7 +64,7 @@ class ClusterWalksIT {
 
     @BeforeEach
     void readThePage() throws Exception {
-        page = Files.readString(Checkout.directory().resolve("docs/operations/cluster.md"));
+        page = Files.readString(Checkout.directory().resolve("docs/start/local-cluster.md"));
     }
 
     @Test
@@ -127,7 +127,7 @@ class ClusterWalksIT {
         aRemovedNodeStaysOut("metaserver-1");
     }
 
-    /** docs/operations/join.md: it says why, once, and ends. */
+    /** docs/deploy/join.md: it says why, once, and ends. */
     private void aRemovedNodeStaysOut(String name) throws Exception {
         history.say("start " + name + ", which was removed");
         assertThat(cluster.startInVain(name)).isEqualTo(REMOVED);

@@ -30,7 +30,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.iam.IamClient;
 import software.amazon.awssdk.services.sts.StsClient;
 
-/** Service accounts of a real Kubernetes API server assume a role, set up as docs/operations/federation.md describes. */
+/** Service accounts of a real Kubernetes API server assume a role, set up as docs/use/federation.md describes. */
 @OwnStore
 @Tag(Suite.COUNTERPARTS)
 final class KubernetesIT {

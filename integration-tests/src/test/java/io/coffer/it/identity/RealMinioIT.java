@@ -150,7 +150,7 @@ class RealMinioIT {
     /** Runs the first block of commands. */
     private void followThePage(Store here) throws Exception {
         List<String> commands =
-                Files.readAllLines(Checkout.directory().resolve("docs/operations/from-minio.md")).stream()
+                Files.readAllLines(Checkout.directory().resolve("docs/start/from-minio.md")).stream()
                         .dropWhile(line -> !line.startsWith("    "))
                         .takeWhile(line -> line.startsWith("    "))
                         .map(line -> line.replaceAll("#.*", "").strip())

@@ -17,7 +17,7 @@ import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.MountableFile;
 
-/** Runs the commands of docs/operations/install.md on a fresh machine, a container without Java. */
+/** Runs the commands of docs/deploy/install.md on a fresh machine, a container without Java. */
 @OwnStore
 @Tag(Suite.RELEASE)
 class InstallPageIT {
@@ -97,7 +97,7 @@ class InstallPageIT {
     private static List<String> commands(String heading) throws IOException {
         List<String> commands = new ArrayList<>();
         boolean below = false;
-        for (String line : Files.readAllLines(Checkout.directory().resolve("docs/operations/install.md"))) {
+        for (String line : Files.readAllLines(Checkout.directory().resolve("docs/deploy/install.md"))) {
             if (line.startsWith("#")) {
                 below = line.replaceFirst("#+ ", "").equals(heading);
             } else if (below && line.startsWith("    ")) {

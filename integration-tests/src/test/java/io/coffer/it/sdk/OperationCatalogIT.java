@@ -18,7 +18,7 @@ import software.amazon.awssdk.services.s3.model.S3Request;
 class OperationCatalogIT {
     @Test
     void thePageKnowsWhatTheSdkKnows() throws Exception {
-        List<String> lines = Files.readAllLines(Checkout.directory().resolve("docs/protocol/compatibility.md"));
+        List<String> lines = Files.readAllLines(Checkout.directory().resolve("docs/reference/compatibility.md"));
         Set<String> listed = lines.stream()
                 .map(Pattern.compile("\\| ([A-Z]\\w+) \\| .*\\| (yes|partly|no) \\|.*")::matcher)
                 .filter(java.util.regex.Matcher::matches)

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** OpenTofu with the real AWS provider, configured by the block of {@code docs/protocol/iam.md}. */
+/** OpenTofu with the real AWS provider, configured by the block of {@code docs/reference/iam.md}. */
 @Tag(Suite.COUNTERPARTS)
 @ExtendWith(StoreExtension.class)
 class TerraformIT {
@@ -101,7 +101,7 @@ class TerraformIT {
     }
 
     private String documentedBlock() throws IOException {
-        String page = Files.readString(Checkout.directory().resolve("docs/protocol/iam.md"));
+        String page = Files.readString(Checkout.directory().resolve("docs/reference/iam.md"));
         int start = page.indexOf("    provider \"aws\" {");
         return page.substring(start, page.indexOf("\n\n", start) + 1)
                 .replace("http://127.0.0.1:9000", account.endpoint().toString());

@@ -99,7 +99,7 @@ final class ReplayedLogs {
                 .map(row -> name + ": " + row);
     }
 
-    /** Reads the segments as docs/formats/raft-storage.md describes them. */
+    /** Reads the segments as docs/internals/formats/raft-storage.md describes them. */
     private static NavigableMap<Long, LogEntryProto> entries(Path directory) throws IOException {
         NavigableMap<Long, LogEntryProto> entries = new TreeMap<>();
         for (Path file : list(directory)) {

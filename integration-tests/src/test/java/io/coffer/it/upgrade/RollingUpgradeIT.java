@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The walk of docs/operations/upgrade.md under load: this release takes the place of the first one, process by process, then the first one comes back,
+ * The walk of docs/operate/upgrade.md under load: this release takes the place of the first one, process by process, then the first one comes back,
  * and then this one again, and the upgrade is finished. Stock clients behind a load balancer never have to repeat a request.
  */
 @OwnCluster

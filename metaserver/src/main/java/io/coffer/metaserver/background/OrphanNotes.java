@@ -87,7 +87,7 @@ final class OrphanNotes {
             LOG.warn(
                     "the metadata are older than the disks: these have seen revision {} of the cluster map, which is at {} now. "
                             + "They were restored from an older copy, so nothing that was stored before now is deleted on their word "
-                            + "alone: see docs/operations/recover.md",
+                            + "alone: see docs/operate/recover.md",
                     obeyed,
                     map.revision());
             change(held -> held.restoredAt(now));

@@ -241,7 +241,7 @@ final class OrphanPass {
                 "They are older than the metadata, which can't know of them, so they stay: the metadata of this store were lost";
         };
         LOG.warn(
-                "disk {} at {} has {} chunks of {} bytes that no metadata name. {}: see docs/operations/recover.md",
+                "disk {} at {} has {} chunks of {} bytes that no metadata name. {}: see docs/operate/recover.md",
                 disk.id(),
                 disk.path(),
                 item.chunks(),

@@ -3,7 +3,7 @@ package io.coffer.metaserver.command;
 import java.time.Duration;
 
 /**
- * The bounds of one group's batcher. The defaults are measured; see {@code docs/decisions} under "Raft settings".
+ * The bounds of one group's batcher. The defaults are measured; see {@code docs/internals/decisions} under "Raft settings".
  *
  * @param commandBytes of one encoded command; a larger one is refused
  * @param batchBytes of one proposal

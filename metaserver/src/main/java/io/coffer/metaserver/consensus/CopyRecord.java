@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * Which directories have all metadata, as one of them knows it: its file {@code copies}. {@code docs/formats/raft-storage.md} describes it.
+ * Which directories have all metadata, as one of them knows it: its file {@code copies}. {@code docs/internals/formats/raft-storage.md} describes it.
  *
  * @param directory the one that has this record
  * @param generation rises with every change of the members, and with every start

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * What an operator or a measurement may turn; everything else is a constant in {@code RatisProperties} or {@code Limits}. The
- * figures behind the defaults are in {@code docs/decisions} under "Raft settings".
+ * figures behind the defaults are in {@code docs/internals/decisions} under "Raft settings".
  *
  * @param electionTimeoutMin a follower that hears nothing for this long may call an election; also bounds the lease
  * @param electionTimeoutMax upper end of the random election timeout

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The column families. Their rows are described in {@code docs/formats/metadata-rows.md}. A name, once stored, is for ever;
+ * The column families. Their rows are described in {@code docs/internals/formats/metadata-rows.md}. A name, once stored, is for ever;
  * the order here is not.
  */
 public enum Family {

@@ -9,7 +9,7 @@ import java.util.zip.CRC32C;
 
 /**
  * Verifies the two kinds of file for which RocksDB has no complete check: it verifies a blob only when it reads that value, and it takes a damaged end
- * of a manifest for an interrupted write. {@code docs/formats/raft-storage.md} has the layouts. Used by one thread.
+ * of a manifest for an interrupted write. {@code docs/internals/formats/raft-storage.md} has the layouts. Used by one thread.
  */
 final class RecordChecksums {
     private static final int BLOB_MAGIC = 0x248f37;

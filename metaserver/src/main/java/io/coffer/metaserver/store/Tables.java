@@ -2,7 +2,7 @@ package io.coffer.metaserver.store;
 
 import io.coffer.metaserver.command.Outcome;
 
-/** The tables that every group has, as {@code docs/formats/metadata-rows.md} describes them. The others are in the packages of their subjects. */
+/** The tables that every group has, as {@code docs/internals/formats/metadata-rows.md} describes them. The others are in the packages of their subjects. */
 public final class Tables {
     /** One row, which every store has from its beginning. */
     public static final Table<GroupFormat> FORMAT = new Table<>(Family.META, GroupFormat.CODEC);

@@ -62,7 +62,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** Golden bytes of {@code docs/formats/raft-log-entry.md}. */
+/** Golden bytes of {@code docs/internals/formats/raft-log-entry.md}. */
 @NullMarked
 class RaftLogEntryFormatTest {
     private static final HexFormat HEX = HexFormat.of();

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The bytes of rows and commands with encryption in them: docs/formats/metadata-rows.md, docs/formats/raft-log-entry.md. */
+/** The bytes of rows and commands with encryption in them: docs/internals/formats/metadata-rows.md, docs/internals/formats/raft-log-entry.md. */
 class EncryptedRowsFormatTest {
     private static final HexFormat HEX = HexFormat.of();
     private static final AccountId OWNER = new AccountId("000123456789");

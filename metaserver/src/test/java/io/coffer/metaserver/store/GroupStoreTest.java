@@ -188,7 +188,7 @@ class GroupStoreTest {
         assertThat(found).containsExactly(0L, 1L, 44L, 8L, 9L);
     }
 
-    /** The rules answer for nothing that they can't read: see docs/formats/raft-log-entry.md. */
+    /** The rules answer for nothing that they can't read: see docs/internals/formats/raft-log-entry.md. */
     @Test
     void aDamagedRowIsAFailureOfTheStore() {
         Transaction tx = store.begin();

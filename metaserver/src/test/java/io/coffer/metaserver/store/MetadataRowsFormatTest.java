@@ -83,7 +83,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Golden bytes of {@code docs/formats/metadata-rows.md}: a row that was ever written is read for ever. */
+/** Golden bytes of {@code docs/internals/formats/metadata-rows.md}: a row that was ever written is read for ever. */
 @NullMarked
 class MetadataRowsFormatTest {
     private static final HexFormat HEX = HexFormat.of();

@@ -13,7 +13,7 @@ import io.coffer.metaserver.state.content.StandInTotals;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** The golden bytes of the rows of stand-ins, which {@code docs/formats/metadata-rows.md} describes. */
+/** The golden bytes of the rows of stand-ins, which {@code docs/internals/formats/metadata-rows.md} describes. */
 final class StandInRowsFormatTest {
     private static final HexFormat HEX = HexFormat.of();
     private static final ExtentId EXTENT = new ExtentId(0x0199c82cc0001234L, 0x55aa55aa55aa55aaL);

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /**
  * The last job and the schedule of a cluster: a named value of the system group, sealed because orders hold secrets. Its methods are the rules by
- * which it changes. See docs/formats/backup-jobs.md.
+ * which it changes. See docs/internals/formats/backup-jobs.md.
  */
 public record BackupAgenda(Optional<BackupJob> job, Optional<BackupSchedule> schedule) {
     /** The value's name. */

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * The fixed part of a frame. See docs/protocol/chunk-transport.md.
+ * The fixed part of a frame. See docs/internals/chunk-transport.md.
  *
  * @param stream 0 for the connection itself
  */

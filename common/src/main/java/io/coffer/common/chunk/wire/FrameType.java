@@ -2,7 +2,7 @@ package io.coffer.common.chunk.wire;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a frame is. See docs/protocol/chunk-transport.md: codes are for ever. */
+/** What a frame is. See docs/internals/chunk-transport.md: codes are for ever. */
 public enum FrameType {
     HELLO(1, Sender.CLIENT, Bounds.SMALL_HEAD, 0),
     WELCOME(2, Sender.SERVER, Bounds.SMALL_HEAD, 0),

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /**
  * The time of each bucket group's reclaim queue before a backup copied the group. The backup names no extent that came due earlier, so all later ones
- * are kept for it. It is a named value of the system group, described in docs/formats/backup-notes.md.
+ * are kept for it. It is a named value of the system group, described in docs/internals/formats/backup-notes.md.
  *
  * @param finished the marks of the newest complete backup; empty if there is none
  * @param begun the marks of a later backup that is running or has failed; empty if there is none

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 /**
  * Chunks that the metadata don't name and that stay on their disks all the same until an operator decides. It is a named value of the
  * system group, so that whoever serves the admin interface can show it and pass on the operator's word. The text is described in
- * docs/formats/held-orphans.md.
+ * docs/internals/formats/held-orphans.md.
  *
  * @param restoredMillis when it was last seen that a disk has obeyed a newer cluster map than there is: the metadata were restored from an
  *     older copy then, and know nothing of what was written in between; 0 if that was never seen

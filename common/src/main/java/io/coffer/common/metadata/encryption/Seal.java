@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What it takes to open encrypted bytes, beside the key that it names. Only gateways look inside, but for which key has wrapped it. It goes
- * with its bytes wherever they are shared. Layout: {@code docs/formats/encrypted-data.md}.
+ * with its bytes wherever they are shared. Layout: {@code docs/internals/formats/encrypted-data.md}.
  *
  * @param bytes none for bytes that aren't encrypted
  */

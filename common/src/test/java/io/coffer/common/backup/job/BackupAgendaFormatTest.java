@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The bytes of docs/formats/backup-jobs.md. */
+/** The bytes of docs/internals/formats/backup-jobs.md. */
 final class BackupAgendaFormatTest {
     private static final String SEALED_OF = "document:backup-jobs";
     private static final String GOLDEN =

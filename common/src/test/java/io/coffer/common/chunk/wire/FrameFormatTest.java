@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Holds the bytes of docs/protocol/chunk-transport.md. */
+/** Holds the bytes of docs/internals/chunk-transport.md. */
 final class FrameFormatTest {
     private static final String PING = "c0fe0103" + "00000000" + "00000000" + "00000000" + "00000000" + "b4dc2ea1";
 

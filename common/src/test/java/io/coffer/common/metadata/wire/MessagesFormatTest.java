@@ -38,7 +38,7 @@ final class MessagesFormatTest {
                     + " release has it yet, or only its name is new, change the line in " + LIST + ".";
     private static final String NEW =
             "These are new. Older processes ignore a field that they don't know, and stop at a command that they don't know: where that does harm, write"
-                    + " it only from a new version of the cluster on. Describe them in docs/formats, then add these lines to "
+                    + " it only from a new version of the cluster on. Describe them in docs/internals/formats, then add these lines to "
                     + LIST
                     + ":\n";
 

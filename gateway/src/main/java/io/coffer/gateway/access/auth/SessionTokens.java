@@ -8,7 +8,7 @@ import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.Optional;
 
-/** Seals sessions into tokens and opens them. See {@code docs/formats/identity.md}. Thread-safe. */
+/** Seals sessions into tokens and opens them. See {@code docs/internals/formats/identity.md}. Thread-safe. */
 public final class SessionTokens {
     /** The longest token, in characters. It has to fit into a request's head beside everything else. */
     public static final int MAX_LENGTH = 8192;

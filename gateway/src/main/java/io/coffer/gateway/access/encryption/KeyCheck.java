@@ -11,7 +11,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * What is kept of a customer's key: a salted digest, which tells whether a key is the same, and nothing else about it. Layout: {@code
- * docs/formats/encrypted-data.md}.
+ * docs/internals/formats/encrypted-data.md}.
  */
 final class KeyCheck {
     private static final int SALT_BYTES = 16;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How an LDAP directory is reached and searched. The components are keys of the configuration, and docs/operations/federation.md explains them.
+ * How an LDAP directory is reached and searched. The components are keys of the configuration, and docs/use/federation.md explains them.
  *
  * @param urls of servers that hold the same directory, which are tried in order; none if there is no directory
  * @param plain whether {@code ldap://} is used without StartTLS

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Who may vouch for people. This is the section {@code federation} of the configuration, which docs/operations/federation.md explains.
+ * Who may vouch for people. This is the section {@code federation} of the configuration, which docs/use/federation.md explains.
  *
  * @param accountProvidersCaFile the authorities of the providers that accounts create through IAM; empty for those of the Java runtime
  */

@@ -5,7 +5,7 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * An OpenID provider whose people become users. The components are keys of the configuration, and docs/operations/federation.md explains them.
+ * An OpenID provider whose people become users. The components are keys of the configuration, and docs/use/federation.md explains them.
  *
  * @param name becomes part of the origin of its users
  * @param clientIds the audiences that its tokens may have

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Where profiles and the layers of the cluster, tenants and accounts are stored: in named values of the cluster. The catalog's revision
- * rises after every change of any of them, so a gateway has only one value to watch. See {@code docs/formats/switches.md}. Thread-safe.
+ * rises after every change of any of them, so a gateway has only one value to watch. See {@code docs/internals/formats/switches.md}. Thread-safe.
  */
 final class StoredLayers {
     static final String CATALOG = "profiles";

@@ -9,7 +9,7 @@ import io.coffer.gateway.core.error.RequestException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The table of IAM's actions. {@code docs/protocol/iam.md} lists them. */
+/** The table of IAM's actions. {@code docs/reference/iam.md} lists them. */
 public final class IamActions {
     private final Identities identities;
     private final List<QueryAction> actions = new ArrayList<>();

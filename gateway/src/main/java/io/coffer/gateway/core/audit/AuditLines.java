@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * Writes the records of the audit log, as docs/operations/audit.md describes them. The limits keep every line below 48 KiB, which fits into
+ * Writes the records of the audit log, as docs/operate/audit.md describes them. The limits keep every line below 48 KiB, which fits into
  * one datagram. Thread-safe.
  */
 final class AuditLines {

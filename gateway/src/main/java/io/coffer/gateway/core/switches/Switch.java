@@ -23,7 +23,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One way in which stores differ. The constants are all switches that there are, and {@code docs/operations/switches.md} is generated from
+ * One way in which stores differ. The constants are all switches that there are, and {@code docs/reference/switches.md} is generated from
  * them. A switch's name is also its key in the configuration, and its default is what Coffer does without a profile.
  */
 public final class Switch<T> {
@@ -104,7 +104,7 @@ public final class Switch<T> {
             Values.of(Checksums.class),
             "verify",
             Level.ACCOUNT,
-            "Whether the headers `x-amz-checksum-*` are verified and kept, ignored, or refused with 400. The checksum of a document, which SDKs must send, is [always verified](../protocol/dialects.md#checksums).");
+            "Whether the headers `x-amz-checksum-*` are verified and kept, ignored, or refused with 400. The checksum of a document, which SDKs must send, is [always verified](dialects.md#checksums).");
 
     public static final Switch<Choices.AppendRules> APPEND_RULES = of(
             "s3.append-rules",
@@ -162,7 +162,7 @@ public final class Switch<T> {
             Values.LIST,
             "{domain}, {bucket}.{domain}",
             Level.CLUSTER,
-            "[Templates](hosts.md#host-names) of the host names of S3.");
+            "[Templates](../deploy/hosts.md#host-names) of the host names of S3.");
 
     public static final Switch<List<String>> DELIVERY_HOSTS = of(
             "delivery.hosts",

@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files in which lines wait while their target does not take them: docs/formats/access-logs.md. A file is written once and is not
+ * The files in which lines wait while their target does not take them: docs/internals/formats/access-logs.md. A file is written once and is not
  * synced, since it has to outlive the process only. One that a power cut has torn fails its checksum. Thread-safe.
  */
 final class Spool {

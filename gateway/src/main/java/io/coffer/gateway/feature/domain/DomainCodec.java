@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The list of all domains as it is stored. Layout: {@code docs/formats/domains.md}. */
+/** The list of all domains as it is stored. Layout: {@code docs/internals/formats/domains.md}. */
 final class DomainCodec {
     private static final int FIELDS = 6;
 

@@ -15,7 +15,7 @@ import java.util.NavigableMap;
 
 /**
  * Domains as named values of the cluster: one has the list, and one for each domain has its certificate and key, sealed. Layout: {@code
- * docs/formats/domains.md}. Thread-safe.
+ * docs/internals/formats/domains.md}. Thread-safe.
  */
 final class DomainDocuments {
     private static final String LIST = "domains";

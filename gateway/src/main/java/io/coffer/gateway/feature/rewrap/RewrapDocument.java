@@ -15,7 +15,7 @@ import java.util.List;
 
 /**
  * How far rewraps are, as it is kept: one document of the cluster in the system group, changed by compare and set. Layout: {@code
- * docs/formats/key-store.md}. Thread-safe.
+ * docs/internals/formats/key-store.md}. Thread-safe.
  */
 final class RewrapDocument {
     private static final String NAME = "key-rewraps";

@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Says where the blocks of a compressed extent lie. It is stored before them, and has at most 4 KiB. "Stored" positions are those of the
- * extent before encryption, and "plain" ones those of the client's bytes in it. The layout is in {@code docs/formats/compressed-data.md}. Immutable.
+ * extent before encryption, and "plain" ones those of the client's bytes in it. The layout is in {@code docs/internals/formats/compressed-data.md}. Immutable.
  */
 public final class BlockTable {
     private static final int ENTRY_BYTES = Integer.BYTES;

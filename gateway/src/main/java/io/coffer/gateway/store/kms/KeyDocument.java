@@ -15,7 +15,7 @@ import java.util.UUID;
 
 /**
  * The key store as it is kept: a document with the keys and one with their users. Users are written before a key that is new, and read after the
- * keys, so that no key is ever seen without its users. Layout: {@code docs/formats/key-store.md}. Thread-safe.
+ * keys, so that no key is ever seen without its users. Layout: {@code docs/internals/formats/key-store.md}. Thread-safe.
  */
 final class KeyDocument {
     /** How old what is recalled may be: a key that was disabled is used no longer than that. */

@@ -11,7 +11,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The key of one body's bytes. It leaves this process only wrapped. Each wrapping has a key of its own, made of the wrapping key and
- * 16 random bytes, so that one wrapping key lasts for any number of them. Layout: {@code docs/formats/encrypted-data.md}.
+ * 16 random bytes, so that one wrapping key lasts for any number of them. Layout: {@code docs/internals/formats/encrypted-data.md}.
  */
 public final class DataKey {
     /** AES-256; also the length of keys that wrap. */

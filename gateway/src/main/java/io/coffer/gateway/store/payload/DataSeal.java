@@ -8,7 +8,7 @@ import java.util.UUID;
 
 /**
  * What a {@link Seal} says: which key has wrapped the data key, the wrapped data key, and which of its body's runs the run is. Layout:
- * {@code docs/formats/encrypted-data.md}.
+ * {@code docs/internals/formats/encrypted-data.md}.
  */
 public final class DataSeal {
     private static final byte VERSION = 1;

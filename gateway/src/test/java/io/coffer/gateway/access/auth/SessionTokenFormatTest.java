@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Holds the session tokens of {@code docs/formats/identity.md}, which clients keep across upgrades. */
+/** Holds the session tokens of {@code docs/internals/formats/identity.md}, which clients keep across upgrades. */
 final class SessionTokenFormatTest {
     private static final String GOLDEN =
             "AZF9VUuHZHxyJoiRO0METvLi_dqJ7J6xOXTC5WkqEfPoraDzcyo3C5Cl4iTkDGvwK-eSiaNIE_oK5BxDFrh15wAWJRfFIfbIMc7m2KTxe7wYjtf2rsTIUAZTBZNuBsISUZ-W4zOlCw24fVUthz02wqc4y8T7owhnHRDSYnMj1c5ioMcWYbmrycQ";

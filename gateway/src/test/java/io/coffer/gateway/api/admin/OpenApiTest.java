@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The served document and the page of routes. {@link AdminFixture} holds the answers of all other tests against the same document. */
 final class OpenApiTest extends AdminFixture {
-    private static final Path PAGE = Path.of("..", "docs", "operations", "admin-routes.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "admin-routes.md");
 
     private static final String INTRODUCTION = """
             # The routes of the admin interface

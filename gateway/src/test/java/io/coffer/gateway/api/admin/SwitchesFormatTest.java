@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The named values and the document of docs/formats/switches.md. */
+/** The named values and the document of docs/internals/formats/switches.md. */
 final class SwitchesFormatTest extends TenantsFixture {
     private static String text(ByteBuffer bytes) {
         return StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();

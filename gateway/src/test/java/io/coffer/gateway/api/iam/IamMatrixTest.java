@@ -146,7 +146,7 @@ class IamMatrixTest extends IamFixture {
     void everyActionIsTriedAndDocumented() throws IOException {
         assertThat(Stream.concat(calls().stream().map(Call::action), Stream.of("ChangePassword")))
                 .containsExactlyInAnyOrderElementsOf(api.actions().keySet());
-        assertThat(Files.readString(Path.of("../docs/protocol/iam.md")).split("\\W+", -1))
+        assertThat(Files.readString(Path.of("../docs/reference/iam.md")).split("\\W+", -1))
                 .containsAll(api.actions().keySet());
     }
 

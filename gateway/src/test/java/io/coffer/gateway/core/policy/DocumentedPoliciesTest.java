@@ -19,7 +19,7 @@ class DocumentedPoliciesTest {
 
     @Test
     void eachCanBeStored() throws IOException, RequestException {
-        String page = Files.readString(Path.of("..", "docs", "operations", "access.md"));
+        String page = Files.readString(Path.of("..", "docs", "concepts", "access.md"));
         List<String> policies =
                 POLICY.matcher(page).results().map(MatchResult::group).toList();
         assertThat(policies).hasSize(4);

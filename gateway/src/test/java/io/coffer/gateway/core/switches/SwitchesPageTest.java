@@ -1,6 +1,6 @@
 package io.coffer.gateway.core.switches;
 
-import io.coffer.gateway.GeneratedPage;
+import io.coffer.common.suite.GeneratedPage;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -9,8 +9,8 @@ class SwitchesPageTest {
     private static final String INTRODUCTION = """
             # Switches
 
-            These are all switches, and the values that the built-in profiles give them. [Profiles](profiles.md) explains how to set them. Each
-            name is also a key of the [configuration](configure.md): `naming.key` is `key` in the section `naming`, or `COFFER_NAMING_KEY`.
+            These are all switches, and the values that the built-in profiles give them. [Profiles](../use/profiles.md) explains how to set them. Each
+            name is also a key of the [configuration](../deploy/configure.md): `naming.key` is `key` in the section `naming`, or `COFFER_NAMING_KEY`.
 
             *Level* is the lowest level that can set a switch. A *guard* that was set at one level can only become stricter below it.
             `SwitchesPageTest` generates this page from `Switch` and `BuiltInProfiles`.
@@ -42,7 +42,7 @@ class SwitchesPageTest {
                         .append(" |\n");
             }
         }
-        GeneratedPage.assertCurrent("operations/switches.md", page.toString());
+        GeneratedPage.assertCurrent("reference/switches.md", page.toString());
     }
 
     private static <T> String row(Switch<T> which) {

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The list in docs/formats/domains.md. */
+/** The list in docs/internals/formats/domains.md. */
 final class DomainsFormatTest {
     private static final String GOLDEN = """
             files.example.org delivery campus:Files 12 0 0

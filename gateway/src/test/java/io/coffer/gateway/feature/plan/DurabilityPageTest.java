@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page about durability has the figures and the assumptions of the model. A failure prints the rows that the page should have. */
 final class DurabilityPageTest {
-    private static final Path PAGE = Path.of("../docs/operations/durability.md");
+    private static final Path PAGE = Path.of("../docs/concepts/durability.md");
     private static final int HOSTS = 16;
     private static final int DISKS_PER_HOST = 4;
     private static final long DISK_BYTES = 16L << 40;

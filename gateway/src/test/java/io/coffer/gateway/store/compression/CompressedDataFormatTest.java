@@ -19,7 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The golden bytes of {@code docs/formats/compressed-data.md}. They are only read, because another release of Zstandard may write other frames. */
+/** The golden bytes of {@code docs/internals/formats/compressed-data.md}. They are only read, because another release of Zstandard may write other frames. */
 final class CompressedDataFormatTest {
     private static final HexFormat HEX = HexFormat.of();
 

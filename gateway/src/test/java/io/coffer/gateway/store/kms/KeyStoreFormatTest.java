@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The bytes of docs/formats/key-store.md. */
+/** The bytes of docs/internals/formats/key-store.md. */
 class KeyStoreFormatTest {
     private static final String GOLDEN =
             "0a730a1209010000000000000011020000000000000010959aef3a1a0965752d776573742d31220a666f722070656f70"

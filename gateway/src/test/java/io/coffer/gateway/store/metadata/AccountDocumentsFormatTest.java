@@ -9,7 +9,7 @@ import io.coffer.gateway.core.xml.PublicAccessBlockConfiguration;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** The values of accounts in docs/formats/documents.md. */
+/** The values of accounts in docs/internals/formats/documents.md. */
 final class AccountDocumentsFormatTest {
     private static final String BLOCK = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
             + "<PublicAccessBlockConfiguration xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">"

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The bytes of docs/formats/encrypted-data.md. */
+/** The bytes of docs/internals/formats/encrypted-data.md. */
 class EncryptedDataFormatTest {
     private static final HexFormat HEX = HexFormat.of();
     private static final byte[] MASTER = new byte[DataKey.BYTES];

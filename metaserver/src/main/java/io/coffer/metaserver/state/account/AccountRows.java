@@ -12,7 +12,7 @@ import io.coffer.proto.metadata.IdentityMessages;
 import io.coffer.proto.metadata.RowMessages;
 import io.coffer.proto.metadata.ValueMessages;
 
-/** The tables and row keys of accounts and access keys. Tables that share a column family begin with different letters. See {@code docs/formats/metadata-rows.md}. */
+/** The tables and row keys of accounts and access keys. Tables that share a column family begin with different letters. See {@code docs/internals/formats/metadata-rows.md}. */
 public final class AccountRows {
     private static final Table.Codec<AccountId> ACCOUNT_ID = new Table.Codec<>() {
         @Override

@@ -12,7 +12,7 @@ import io.coffer.metaserver.store.Table;
 import io.coffer.proto.metadata.RowMessages;
 import java.nio.ByteBuffer;
 
-/** The tables and row keys of buckets, in the system group, and of their partitions, in bucket groups. See {@code docs/formats/metadata-rows.md}. */
+/** The tables and row keys of buckets, in the system group, and of their partitions, in bucket groups. See {@code docs/internals/formats/metadata-rows.md}. */
 public final class BucketRows {
     public static final Table<StoredBucket> BUCKETS = Table.ofMessages(
             Family.BUCKETS, RowMessages.BucketRow.parser(), StoredBucket::toRow, StoredBucket::fromRow);

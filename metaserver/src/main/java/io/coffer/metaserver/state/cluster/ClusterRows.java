@@ -24,7 +24,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
-/** The tables and row keys of the cluster map, the join tokens and the cluster's named values. Tables that share a column family begin with different letters. See {@code docs/formats/metadata-rows.md}. */
+/** The tables and row keys of the cluster map, the join tokens and the cluster's named values. Tables that share a column family begin with different letters. See {@code docs/internals/formats/metadata-rows.md}. */
 public final class ClusterRows {
     public static final Table<Allocators> ALLOCATORS =
             Table.ofMessages(Family.META, RowMessages.AllocatorsRow.parser(), Allocators::toRow, Allocators::fromRow);

@@ -11,7 +11,7 @@ import io.coffer.proto.metadata.RowMessages;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 
-/** The tables and row keys of what versions and parts consist of. See {@code docs/formats/metadata-rows.md}. */
+/** The tables and row keys of what versions and parts consist of. See {@code docs/internals/formats/metadata-rows.md}. */
 public final class ContentRows {
     public static final Table<ByteBuffer> INLINE = new Table<>(Family.INLINE, ScalarRows.BYTES);
     public static final Table<StoredPart> PARTS =

@@ -12,7 +12,7 @@ import io.coffer.proto.metadata.ValueMessages;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** The tables and row keys of the reclaim queue. See {@code docs/formats/metadata-rows.md}. */
+/** The tables and row keys of the reclaim queue. See {@code docs/internals/formats/metadata-rows.md}. */
 public final class ReclaimRows {
     /** The part of the queue that lists extents. */
     public static final Table<ExtentSlice> DUE_EXTENTS = Table.ofMessages(

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 
 /**
  * The tables and row keys of stand-ins. They share their column family with {@link ReclaimRows}, because a new family would keep the previous release
- * from opening the store during an upgrade. See {@code docs/formats/metadata-rows.md}.
+ * from opening the store during an upgrade. See {@code docs/internals/formats/metadata-rows.md}.
  */
 public final class StandInRows {
     /** The stand-ins that wait to be coded, each as a slice of the whole extent. */

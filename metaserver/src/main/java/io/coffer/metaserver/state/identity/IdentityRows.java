@@ -11,7 +11,7 @@ import io.coffer.metaserver.store.ScalarRows;
 import io.coffer.metaserver.store.Table;
 import io.coffer.proto.metadata.IdentityMessages;
 
-/** The tables and row keys of entities. See {@code docs/formats/identity.md}. */
+/** The tables and row keys of entities. See {@code docs/internals/formats/identity.md}. */
 final class IdentityRows {
     static final Table<Entity> ENTITIES =
             Table.ofMessages(Family.ACCOUNTS, IdentityMessages.Entity.parser(), Entity::toMessage, Entity::fromMessage);

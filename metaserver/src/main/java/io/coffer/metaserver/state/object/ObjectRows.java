@@ -9,7 +9,7 @@ import io.coffer.proto.metadata.RowMessages;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** The tables and row keys of objects and their versions. See {@code docs/formats/metadata-rows.md}. */
+/** The tables and row keys of objects and their versions. See {@code docs/internals/formats/metadata-rows.md}. */
 public final class ObjectRows {
     public static final Table<StoredVersion> OBJECTS = new Table<>(Family.OBJECTS, StoredVersion.FULL);
     public static final Table<StoredVersion> VERSIONS = new Table<>(Family.VERSIONS, StoredVersion.FULL);

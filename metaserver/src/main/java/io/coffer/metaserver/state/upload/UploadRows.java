@@ -8,7 +8,7 @@ import io.coffer.metaserver.store.Table;
 import io.coffer.proto.metadata.RowMessages;
 import java.nio.ByteBuffer;
 
-/** The tables and row keys of uploads in progress. See {@code docs/formats/metadata-rows.md}. */
+/** The tables and row keys of uploads in progress. See {@code docs/internals/formats/metadata-rows.md}. */
 public final class UploadRows {
     public static final Table<StoredUpload> UPLOADS = Table.ofMessages(
             Family.UPLOADS, RowMessages.UploadRow.parser(), StoredUpload::toRow, StoredUpload::fromRow);

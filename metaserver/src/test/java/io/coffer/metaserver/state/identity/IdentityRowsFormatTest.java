@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Holds the rows of {@code docs/formats/identity.md}: one of each kind, as commands leave them. */
+/** Holds the rows of {@code docs/internals/formats/identity.md}: one of each kind, as commands leave them. */
 final class IdentityRowsFormatTest {
     private static final AccountId ACCOUNT = new AccountId("000000000002");
 

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
-/** The documents of the admin interface about nodes, disks and volumes, as {@code docs/operations/admin-api.md} describes them. */
+/** The documents of the admin interface about nodes, disks and volumes, as {@code docs/reference/admin-api.md} describes them. */
 final class ClusterJson {
     private ClusterJson() {}
 

@@ -90,7 +90,7 @@ final class OrphanOperations {
             throw new AdminException(
                     409,
                     "OlderThanMetadata",
-                    "these chunks are older than the metadata, which can't know of them: see docs/operations/recover.md");
+                    "these chunks are older than the metadata, which can't know of them: see docs/operate/recover.md");
         }
         metadata.tell(new ClusterCommand.SetDocument(
                 HeldOrphans.NAME,

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The actions of STS, as docs/protocol/sts.md describes them. Thread-safe. */
+/** The actions of STS, as docs/reference/sts.md describes them. Thread-safe. */
 public final class StsActions {
     private static final Duration USUAL_SESSION_TOKEN = Duration.ofHours(12);
     private static final Duration LONGEST_SESSION_TOKEN = Duration.ofHours(36);

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** The file of one block on disk; see {@code docs/formats/delivery-cache.md}. Pure. */
+/** The file of one block on disk; see {@code docs/internals/formats/delivery-cache.md}. Pure. */
 final class BlockFile {
     /** "CDC" and the version of the format. */
     private static final int MAGIC = 0x43444301;

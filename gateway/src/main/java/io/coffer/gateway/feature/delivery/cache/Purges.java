@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest orders to empty the caches, which all gateways follow; see {@code docs/formats/delivery-cache.md}.
+ * The latest orders to empty the caches, which all gateways follow; see {@code docs/internals/formats/delivery-cache.md}.
  *
  * @param last the number of the latest order; they are numbered from 1
  * @param latest the orders up to that one, oldest first

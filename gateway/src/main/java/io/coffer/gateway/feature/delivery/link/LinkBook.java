@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A bucket's signing keys and listed links, each by its id. It is stored as one sealed document; see
- * {@code docs/formats/delivery-links.md}. Immutable.
+ * {@code docs/internals/formats/delivery-links.md}. Immutable.
  */
 public record LinkBook(Map<String, SigningKey> keys, Map<String, ListedLink> links) {
     public static final LinkBook EMPTY = new LinkBook(Map.of(), Map.of());

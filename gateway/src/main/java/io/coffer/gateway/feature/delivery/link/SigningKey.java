@@ -7,7 +7,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A bucket's key with which an application signs links by itself. The recipe is in {@code docs/operations/delivery.md}.
+ * A bucket's key with which an application signs links by itself. The recipe is in {@code docs/use/delivery.md}.
  *
  * @param secret as the application was given it
  * @param maker the ARN of who made it

@@ -60,7 +60,7 @@ public final class DeleteObjects implements Operation {
             BodyPolicy.document(Limits.MAX_LONG_DOCUMENT_BYTES),
             true);
 
-    /** Half a millisecond of work. With 1,000, requests beside them had four times their p99: docs/performance.md. */
+    /** Half a millisecond of work. With 1,000, requests beside them had four times their p99: docs/reference/performance.md. */
     private static final int KEYS_PER_COMMAND = 40;
 
     private final MetadataService metadata;
