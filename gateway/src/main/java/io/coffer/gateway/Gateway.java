@@ -75,7 +75,7 @@ import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.accesslog.AccessLogs;
 import io.coffer.gateway.feature.delivery.ObjectServer;
-import io.coffer.gateway.feature.delivery.Openness;
+import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.PublicAddresses;
 import io.coffer.gateway.feature.delivery.PurgeOrders;
 import io.coffer.gateway.feature.delivery.StoredObjects;
@@ -104,9 +104,9 @@ import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MemberHealth;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
-import io.coffer.gateway.store.metadata.RequestPatience;
+import io.coffer.gateway.store.metadata.RequestDeadline;
 import io.coffer.gateway.store.object.BucketChanges;
-import io.coffer.gateway.store.object.BucketLifecycle;
+import io.coffer.gateway.store.object.BucketCreation;
 import io.coffer.gateway.store.object.BucketLister;
 import io.coffer.gateway.store.object.ObjectReader;
 import io.coffer.gateway.store.object.ObjectWriter;
@@ -236,7 +236,7 @@ public final class Gateway {
                 maps, parts.stores(), new MemberHealth(Ticker.SYSTEM), parts.repairs(), settings.location());
         this.degraded = new DegradedWrites(metadata);
         this.reader = new ObjectReader(metadata, places, parts.buffers());
-        this.writer = new ObjectWriter(places, reader, degraded, metadata.births(), parts.random(), settings.writes());
+        this.writer = new ObjectWriter(places, reader, degraded, metadata.idClock(), parts.random(), settings.writes());
         this.coder = writer.standInCoder(metadata);
         BucketCache buckets = new BucketCache(metadata, clock);
         BucketDocuments documents = new BucketDocuments(metadata);
@@ -279,7 +279,7 @@ public final class Gateway {
                 reader,
                 writer,
                 new BucketLister(metadata),
-                new BucketLifecycle(metadata),
+                new BucketCreation(metadata),
                 bucketChanges,
                 documents,
                 authorizer,
@@ -312,7 +312,7 @@ public final class Gateway {
         this.hosts = new Hosts(profiles, settings.s3().baseDomains());
         this.domains = new Domains(metadata, parts.sealer().sealer(), hosts, clock);
         StoredObjects stored = new StoredObjects(metadata, reader, keys);
-        Openness openness = new Openness(new StoredOwners(blocks), keys, clock);
+        DeliveryAccess openness = new DeliveryAccess(new StoredOwners(blocks), keys, clock);
         Sealer sealer = parts.sealer().sealer();
         AdminService adminService = new AdminService(new AdminParts(
                 ids,
@@ -419,7 +419,7 @@ public final class Gateway {
     }
 
     private static ExchangeHandler patiently(ExchangeHandler handler) {
-        return exchange -> RequestPatience.during(() -> handler.handle(exchange));
+        return exchange -> RequestDeadline.during(() -> handler.handle(exchange));
     }
 
     /** The cluster's switches; those of the configuration if the metadata have never answered. */

@@ -62,7 +62,7 @@ import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.object.BucketChanges;
-import io.coffer.gateway.store.object.BucketLifecycle;
+import io.coffer.gateway.store.object.BucketCreation;
 import io.coffer.gateway.store.object.BucketLister;
 import io.coffer.gateway.store.object.ObjectCopier;
 import io.coffer.gateway.store.object.ObjectReader;
@@ -97,7 +97,7 @@ public final class OperationCatalog {
             ObjectReader reader,
             ObjectWriter writer,
             BucketLister lister,
-            BucketLifecycle lifecycle,
+            BucketCreation lifecycle,
             BucketChanges changes,
             BucketDocuments documents,
             AccessCheck access,

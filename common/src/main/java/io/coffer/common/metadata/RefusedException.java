@@ -25,7 +25,7 @@ public final class RefusedException extends Exception {
     }
 
     /** The same, of something that nobody else can do either until a person has done something. */
-    public RefusedException untilHelped() {
+    public RefusedException asPermanent() {
         return new RefusedException(refusal, detail, true);
     }
 

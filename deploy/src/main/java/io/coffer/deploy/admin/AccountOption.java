@@ -1,6 +1,6 @@
 package io.coffer.deploy.admin;
 
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -9,9 +9,9 @@ final class AccountOption {
     @Option(
             names = "--account",
             paramLabel = "NAME",
-            defaultValue = Reach.OWN_ACCOUNT,
+            defaultValue = AdminScopeCheck.OWN_ACCOUNT,
             description = "An account's id or name. Default: the caller's own.")
-    private String account = Reach.OWN_ACCOUNT;
+    private String account = AdminScopeCheck.OWN_ACCOUNT;
 
     /** The path of something in the account. */
     String[] path(String... inside) {

@@ -1,7 +1,7 @@
 package io.coffer.deploy.cluster;
 
 import io.coffer.common.io.FileSystem;
-import io.coffer.deploy.node.Dismissal;
+import io.coffer.deploy.node.RemovedNodeExit;
 import io.coffer.deploy.server.StartException;
 import java.io.File;
 import java.io.IOException;
@@ -127,7 +127,7 @@ final class NodeProcess {
     /** Whether it was started here and has ended because its node was removed from the cluster. */
     boolean wasRemoved() {
         Process process = started;
-        return process != null && !process.isAlive() && process.exitValue() == Dismissal.EXIT_CODE;
+        return process != null && !process.isAlive() && process.exitValue() == RemovedNodeExit.EXIT_CODE;
     }
 
     /** @throws StartException if it ends, or isn't ready in time, with the last line it wrote */

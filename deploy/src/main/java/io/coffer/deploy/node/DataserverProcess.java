@@ -63,7 +63,7 @@ final class DataserverProcess implements RoleProcess {
     private final Opened opened = new Opened();
     private final String reachedAt;
 
-    private DataserverProcess(DataserverConfig config, Surroundings surroundings)
+    private DataserverProcess(DataserverConfig config, ProcessEnvironment surroundings)
             throws StartException, IOException, InterruptedException {
         SecureRandom random = new SecureRandom();
         this.reachedAt = config.chunks().reachedAt().toString();
@@ -147,7 +147,7 @@ final class DataserverProcess implements RoleProcess {
         }
     }
 
-    static DataserverProcess start(DataserverConfig config, Surroundings surroundings)
+    static DataserverProcess start(DataserverConfig config, ProcessEnvironment surroundings)
             throws StartException, IOException, InterruptedException {
         return new DataserverProcess(config, surroundings);
     }

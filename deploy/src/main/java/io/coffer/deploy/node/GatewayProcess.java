@@ -40,7 +40,7 @@ final class GatewayProcess implements RoleProcess {
     private final Duration drain;
     private volatile boolean leaving;
 
-    private GatewayProcess(GatewayConfig config, Surroundings surroundings)
+    private GatewayProcess(GatewayConfig config, ProcessEnvironment surroundings)
             throws StartException, IOException, InterruptedException {
         this.drain = config.shutdown().drain();
         SecureRandom random = new SecureRandom();
@@ -145,7 +145,7 @@ final class GatewayProcess implements RoleProcess {
         }
     }
 
-    static GatewayProcess start(GatewayConfig config, Surroundings surroundings)
+    static GatewayProcess start(GatewayConfig config, ProcessEnvironment surroundings)
             throws StartException, IOException, InterruptedException {
         return new GatewayProcess(config, surroundings);
     }

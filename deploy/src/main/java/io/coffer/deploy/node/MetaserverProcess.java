@@ -83,7 +83,7 @@ final class MetaserverProcess implements RoleProcess {
     private final HttpServer admin;
     private final Optional<RootCredentials> made;
 
-    private MetaserverProcess(MetaserverConfig config, Surroundings surroundings)
+    private MetaserverProcess(MetaserverConfig config, ProcessEnvironment surroundings)
             throws StartException, IOException, InterruptedException {
         this.config = config;
         SecureRandom random = new SecureRandom();
@@ -183,7 +183,7 @@ final class MetaserverProcess implements RoleProcess {
         }
     }
 
-    static MetaserverProcess start(MetaserverConfig config, Surroundings surroundings)
+    static MetaserverProcess start(MetaserverConfig config, ProcessEnvironment surroundings)
             throws StartException, IOException, InterruptedException {
         return new MetaserverProcess(config, surroundings);
     }

@@ -40,7 +40,7 @@ public final class RoleCommands {
             this.type = type;
         }
 
-        abstract RoleProcess start(C config, Surroundings surroundings)
+        abstract RoleProcess start(C config, ProcessEnvironment surroundings)
                 throws StartException, IOException, InterruptedException;
 
         @Override
@@ -58,9 +58,9 @@ public final class RoleCommands {
                 System.err.println("coffer: " + e.getMessage());
                 return WRONG_USAGE;
             }
-            Dismissal dismissal = new Dismissal(() -> System.exit(Dismissal.EXIT_CODE));
-            try (StopSignal signal = StopSignal.listen(() -> dismissal.isTold() ? Dismissal.EXIT_CODE : DONE)) {
-                RoleProcess process = start(config, new Surroundings(environment, WallClock.SYSTEM, dismissal));
+            RemovedNodeExit dismissal = new RemovedNodeExit(() -> System.exit(RemovedNodeExit.EXIT_CODE));
+            try (StopSignal signal = StopSignal.listen(() -> dismissal.isTold() ? RemovedNodeExit.EXIT_CODE : DONE)) {
+                RoleProcess process = start(config, new ProcessEnvironment(environment, WallClock.SYSTEM, dismissal));
                 signal.ends(process::close);
                 System.out.println("ready: " + process.endpoints());
                 signal.awaitEnd();
@@ -69,7 +69,7 @@ public final class RoleCommands {
                 if (e.getCause() instanceof RefusedException refused && refused.refusal() == Refusal.NODE_REMOVED) {
                     // Heard before the first heartbeat was answered.
                     dismissal.tell(refused.detail());
-                    return Dismissal.EXIT_CODE;
+                    return RemovedNodeExit.EXIT_CODE;
                 }
                 System.err.println("coffer: " + e.getMessage());
                 return FAILED;
@@ -88,7 +88,7 @@ public final class RoleCommands {
         }
 
         @Override
-        RoleProcess start(MetaserverConfig config, Surroundings surroundings)
+        RoleProcess start(MetaserverConfig config, ProcessEnvironment surroundings)
                 throws StartException, IOException, InterruptedException {
             MetaserverProcess process = MetaserverProcess.start(config, surroundings);
             process.madeCredentials()
@@ -111,7 +111,7 @@ public final class RoleCommands {
         }
 
         @Override
-        RoleProcess start(DataserverConfig config, Surroundings surroundings)
+        RoleProcess start(DataserverConfig config, ProcessEnvironment surroundings)
                 throws StartException, IOException, InterruptedException {
             return DataserverProcess.start(config, surroundings);
         }
@@ -128,7 +128,7 @@ public final class RoleCommands {
         }
 
         @Override
-        RoleProcess start(GatewayConfig config, Surroundings surroundings)
+        RoleProcess start(GatewayConfig config, ProcessEnvironment surroundings)
                 throws StartException, IOException, InterruptedException {
             return GatewayProcess.start(config, surroundings);
         }

@@ -218,7 +218,7 @@ public final class CofferServer implements AutoCloseable {
                             REPAIR_BYTES_PER_SECOND, config.storage().crossCheckPeriod()),
                     repairs));
             open(data.awaitMissingDisks(identity.node(), group));
-            open(new MetadataMakesRoom(data::disks, meta::giveBackSpace).start());
+            open(new MetadataSpaceReclaimer(data::disks, meta::giveBackSpace).start());
             metrics.observe(repair.engine());
             meta.startBackground(
                     stores,

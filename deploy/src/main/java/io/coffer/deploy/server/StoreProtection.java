@@ -87,7 +87,7 @@ final class StoreProtection {
     /** Notes the scheme for the next start. Called once the store has volumes of it. */
     void note() throws RefusedException, RequestException {
         if (!isNoted() && (noted.isPresent() || scheme instanceof ProtectionScheme.ErasureCoded)) {
-            metadata.tell(new ClusterCommand.SetDocument(
+            metadata.submit(new ClusterCommand.SetDocument(
                     DefaultPolicy.NAME,
                     noted.map(DocumentReply::revision).orElse(0L),
                     StandardCharsets.UTF_8.encode(scheme.toString())));
@@ -123,7 +123,7 @@ final class StoreProtection {
 
     private Optional<DocumentReply> readNote() throws RefusedException, RequestException {
         try {
-            return Optional.of(metadata.ask(new ClusterQuery.GetDocument(DefaultPolicy.NAME)));
+            return Optional.of(metadata.query(new ClusterQuery.GetDocument(DefaultPolicy.NAME)));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
                 return Optional.empty();

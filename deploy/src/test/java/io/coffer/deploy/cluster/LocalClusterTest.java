@@ -9,7 +9,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.rpc.NodeIdentity;
-import io.coffer.deploy.node.Dismissal;
+import io.coffer.deploy.node.RemovedNodeExit;
 import io.coffer.deploy.server.RootCredentials;
 import io.coffer.deploy.server.StartException;
 import java.io.IOException;
@@ -193,7 +193,7 @@ final class LocalClusterTest {
     void aNodeThatWasRemovedDoesNotKeepTheOthersFromStarting() throws Exception {
         fate(
                 "dataserver-1",
-                "echo 'node 1 was removed from the cluster: this process ends'; exit " + Dismissal.EXIT_CODE);
+                "echo 'node 1 was removed from the cluster: this process ends'; exit " + RemovedNodeExit.EXIT_CODE);
         try (LocalCluster cluster = open()) {
             assertThat(cluster.start(SIZE, "replica-2", ROOT).removed()).containsExactly("dataserver-1");
             assertThat(cluster.status())

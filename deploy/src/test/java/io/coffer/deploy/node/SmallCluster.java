@@ -173,8 +173,8 @@ final class SmallCluster implements AutoCloseable {
         s3 = gateway.s3();
     }
 
-    private Surroundings surroundings() {
-        return new Surroundings(environment, clock, new Dismissal(dismissal));
+    private ProcessEnvironment surroundings() {
+        return new ProcessEnvironment(environment, clock, new RemovedNodeExit(dismissal));
     }
 
     /** What ends the processes that start from now on, when they are told that they are no nodes any more. */

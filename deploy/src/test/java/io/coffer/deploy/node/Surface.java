@@ -119,7 +119,7 @@ final class Surface {
                 callCoffer("run", "admin", "status", "--access-key=a", "--secret-key=b", "--ca=missing.pem")
                         .toString());
         points.put("exit wrong usage", callCoffer("run", "nothing").toString());
-        points.put("exit removed node", Integer.toString(Dismissal.EXIT_CODE));
+        points.put("exit removed node", Integer.toString(RemovedNodeExit.EXIT_CODE));
         Field outOfMemory =
                 Class.forName("io.coffer.deploy.server.OutOfMemoryExit").getDeclaredField("EXIT_CODE");
         outOfMemory.setAccessible(true);

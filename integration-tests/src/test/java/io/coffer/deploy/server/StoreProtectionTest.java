@@ -36,7 +36,7 @@ final class StoreProtectionTest {
 
     private void finishUpgrade() throws Exception {
         new MetadataService(metadata, WallClock.SYSTEM::now, ThreadLocalRandom::current, Duration.ofSeconds(10))
-                .tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.ERASURE_CODES));
+                .submit(new ClusterCommand.RaiseClusterVersion(KnownVersions.ERASURE_CODES));
     }
 
     @Test

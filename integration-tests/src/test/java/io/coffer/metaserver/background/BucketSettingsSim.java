@@ -167,7 +167,7 @@ final class BucketSettingsSim {
                 int begun = ++changes;
                 underWay++;
                 try {
-                    changing.set(buckets.find("bucket"), new BucketSetting.Versions(versioning));
+                    changing.set(buckets.fetch("bucket"), new BucketSetting.Versions(versioning));
                 } finally {
                     underWay--;
                 }
@@ -180,7 +180,7 @@ final class BucketSettingsSim {
             /** Who reads the setting may rely on what it reads. */
             private void look() throws RequestException {
                 int begun = changes;
-                Bucket bucket = buckets.find("bucket");
+                Bucket bucket = buckets.fetch("bucket");
                 changing.settle(bucket);
                 if (changes == begun
                         && underWay == 0
@@ -191,14 +191,14 @@ final class BucketSettingsSim {
             }
 
             private void overwrite(boolean delete) throws RequestException, RefusedException {
-                Bucket bucket = buckets.recall("bucket");
+                Bucket bucket = buckets.getCached("bucket");
                 String key = random.nextBoolean() ? "a" : "z";
                 Set<Long> before = versions(key);
                 boolean enabled = possible.equals(EnumSet.of(Versioning.ENABLED));
                 boolean versioned = !possible.contains(Versioning.UNVERSIONED);
                 int begun = changes;
                 boolean nullVersion = delete
-                        ? metadata.tell(
+                        ? metadata.submit(
                                         bucket,
                                         key,
                                         ref -> new ObjectCommand.DeleteObject(
@@ -207,7 +207,7 @@ final class BucketSettingsSim {
                                                 bucket.versioning(),
                                                 bucket.owner()))
                                 .nullVersion()
-                        : metadata.tell(
+                        : metadata.submit(
                                         bucket,
                                         key,
                                         ref -> new ObjectCommand.PutObject(

@@ -132,7 +132,7 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
     }
 
     private Reply put(String key, Payload payload) throws RefusedException, RequestException {
-        return metadata.tell(
+        return metadata.submit(
                 GroupId.ONLY_BUCKETS,
                 new ObjectCommand.PutObject(
                         ledger.partition(),
@@ -148,7 +148,7 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
     }
 
     void delete(String key) {
-        serve(() -> metadata.tell(
+        serve(() -> metadata.submit(
                 GroupId.ONLY_BUCKETS,
                 new ObjectCommand.DeleteObject(
                         ledger.partition(),

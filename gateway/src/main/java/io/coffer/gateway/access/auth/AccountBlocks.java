@@ -81,10 +81,10 @@ public final class AccountBlocks {
     /** The account as it is now; null if it or its tenant is disabled, or if it is gone. */
     public @Nullable Account enabled(AccountId id) throws RequestException {
         try {
-            Account account = metadata.ask(new AccountQuery.GetAccount(id)).account();
+            Account account = metadata.query(new AccountQuery.GetAccount(id)).account();
             boolean enabled = account.enabled()
                     && (account.tenant().isEmpty()
-                            || metadata.ask(new IdentityQuery.ResolveEntities(id, List.of()))
+                            || metadata.query(new IdentityQuery.ResolveEntities(id, List.of()))
                                     .tenantEnabled());
             return enabled ? account : null;
         } catch (RefusedException e) {

@@ -301,7 +301,7 @@ public final class ClusterCredentials implements CredentialSource {
 
     private void followChanges() throws RefusedException, RequestException {
         long asked = clock.millis();
-        IdentityChangesReply changes = metadata.ask(new IdentityQuery.GetIdentityChanges(revision));
+        IdentityChangesReply changes = metadata.query(new IdentityQuery.GetIdentityChanges(revision));
         Set<String> changed = new HashSet<>(changes.subjects());
         changing.lock();
         try {

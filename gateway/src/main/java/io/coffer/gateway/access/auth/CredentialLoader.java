@@ -84,12 +84,12 @@ final class CredentialLoader {
     Loaded key(String accessKey, boolean resolves) throws RequestException {
         try {
             if (!resolves) {
-                AccessKeyReply plain = metadata.ask(new AccountQuery.GetAccessKey(accessKey));
+                AccessKeyReply plain = metadata.query(new AccountQuery.GetAccessKey(accessKey));
                 if (plain.key().hasAllRights() && plain.account().tenant().isEmpty()) {
                     return ofKey(new ResolvedReply(-1, plain.key(), plain.account(), true, List.of()));
                 }
             }
-            ResolvedReply resolved = metadata.ask(new IdentityQuery.ResolveKey(accessKey));
+            ResolvedReply resolved = metadata.query(new IdentityQuery.ResolveKey(accessKey));
             return parse(List.of(resolved), () -> ofKey(resolved));
         } catch (RefusedException e) {
             return nothingOr(e);
@@ -180,7 +180,7 @@ final class CredentialLoader {
     Loaded session(Session session) throws RequestException {
         Lineage lineage = session.lineage();
         try {
-            ResolvedReply source = metadata.ask(
+            ResolvedReply source = metadata.query(
                     lineage.accessKey().isEmpty()
                             ? new IdentityQuery.ResolveEntities(lineage.account(), List.of(lineage.entity()))
                             : new IdentityQuery.ResolveKey(lineage.accessKey()));
@@ -189,7 +189,7 @@ final class CredentialLoader {
                 ids.add(session.role());
             }
             ResolvedReply target =
-                    ids.isEmpty() ? source : metadata.ask(new IdentityQuery.ResolveEntities(session.account(), ids));
+                    ids.isEmpty() ? source : metadata.query(new IdentityQuery.ResolveEntities(session.account(), ids));
             List<ResolvedReply> replies = ids.isEmpty() ? List.of(source) : List.of(source, target);
             return parse(replies, () -> {
                 Credential credential = ofSession(session, source, target);

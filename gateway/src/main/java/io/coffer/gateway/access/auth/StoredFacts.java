@@ -90,7 +90,7 @@ public final class StoredFacts implements ResourceFacts {
             throws RequestException {
         VersionSelector asked = VersionIds.of(versionId);
         try {
-            ObjectVersion version = metadata.ask(
+            ObjectVersion version = metadata.query(
                             bucket, key, partition -> new ObjectQuery.GetObject(partition, key, asked, Window.NONE))
                     .version();
             return version.deleteMarker() ? null : version;
@@ -129,7 +129,7 @@ public final class StoredFacts implements ResourceFacts {
             return null;
         }
         try {
-            return metadata.ask(bucket, key, partition -> new UploadQuery.GetUpload(partition, key, id))
+            return metadata.query(bucket, key, partition -> new UploadQuery.GetUpload(partition, key, id))
                     .upload();
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_UPLOAD) {

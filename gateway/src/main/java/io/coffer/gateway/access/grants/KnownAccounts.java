@@ -77,7 +77,7 @@ public final class KnownAccounts {
             Optional<Account> account = found.get(query);
             if (account == null) {
                 try {
-                    account = Optional.of(metadata.ask(query).account());
+                    account = Optional.of(metadata.query(query).account());
                 } catch (RefusedException e) {
                     if (e.refusal() != Refusal.NO_SUCH_ACCOUNT) {
                         throw Refusals.toS3(e);
@@ -113,7 +113,7 @@ public final class KnownAccounts {
 
         private List<Account> list(SystemGroupQuery<AccountsReply> query) throws RequestException {
             try {
-                return metadata.ask(query).accounts();
+                return metadata.query(query).accounts();
             } catch (RefusedException e) {
                 throw Refusals.toS3(e);
             }
@@ -153,7 +153,7 @@ public final class KnownAccounts {
                 return Optional.empty();
             }
             try {
-                return metadata.ask(new IdentityQuery.FindEntity(account, kind, name)).entities().stream()
+                return metadata.query(new IdentityQuery.FindEntity(account, kind, name)).entities().stream()
                         .map(Entity::info)
                         .findFirst();
             } catch (RefusedException e) {

@@ -48,7 +48,7 @@ public final class Owners {
 
     private static Account find(MetadataService metadata, AccountId owner) throws RequestException {
         try {
-            return metadata.ask(new AccountQuery.GetAccount(owner)).account();
+            return metadata.query(new AccountQuery.GetAccount(owner)).account();
         } catch (RefusedException e) {
             // The account was deleted; what it owned still names it.
             return new Account(owner, owner.value(), "", "", false, false, 0);

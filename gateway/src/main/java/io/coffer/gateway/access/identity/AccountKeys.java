@@ -47,12 +47,12 @@ public final class AccountKeys {
     }
 
     public List<Account> accounts() throws RefusedException, RequestException {
-        return metadata.ask(new AccountQuery.ListAccounts()).accounts();
+        return metadata.query(new AccountQuery.ListAccounts()).accounts();
     }
 
     /** @param account whose, or null for all */
     public List<AccessKey> keys(@Nullable AccountId account) throws RefusedException, RequestException {
-        return metadata.ask(new AccountQuery.ListAccessKeys(account)).keys();
+        return metadata.query(new AccountQuery.ListAccessKeys(account)).keys();
     }
 
     /** ACCOUNT_EXISTS when the name is taken. */
@@ -67,7 +67,7 @@ public final class AccountKeys {
             byte[] canonical = new byte[CANONICAL_ID_BYTES];
             texts.random().nextBytes(canonical);
             try {
-                return metadata.tell(new AccountCommand.CreateAccount(
+                return metadata.submit(new AccountCommand.CreateAccount(
                                 id, HexFormat.of().formatHex(canonical), name, email, false, tenant))
                         .account();
             } catch (RefusedException e) {
@@ -96,7 +96,7 @@ public final class AccountKeys {
 
     private void createKey(AccountId account, NewKey key, String description)
             throws RefusedException, RequestException {
-        metadata.tell(new AccountCommand.CreateAccessKey(
+        metadata.submit(new AccountCommand.CreateAccessKey(
                 key.accessKey(), account, sealer.seal(key.accessKey(), Secret.of(key.secretKey())), description));
     }
 
@@ -114,7 +114,7 @@ public final class AccountKeys {
             if (key.accessKey().equals(accessKey) && key.enabled() && !key.isLimited() && opensTo(key, secretKey)) {
                 there = true;
             } else if (key.accessKey().equals(accessKey) || key.description().equals(ROOT_KEY)) {
-                metadata.tell(new AccountCommand.DeleteAccessKey(key.accessKey()));
+                metadata.submit(new AccountCommand.DeleteAccessKey(key.accessKey()));
             }
         }
         if (!there) {
@@ -126,7 +126,7 @@ public final class AccountKeys {
     private void requireNobodyElses(AccountId root, String accessKey) throws RefusedException, RequestException {
         AccessKey key;
         try {
-            key = metadata.ask(new AccountQuery.GetAccessKey(accessKey)).key();
+            key = metadata.query(new AccountQuery.GetAccessKey(accessKey)).key();
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_ACCESS_KEY) {
                 return;
@@ -148,18 +148,18 @@ public final class AccountKeys {
     }
 
     public void setAccountEnabled(AccountId account, boolean enabled) throws RefusedException, RequestException {
-        metadata.tell(new AccountCommand.SetAccountEnabled(account, enabled));
+        metadata.submit(new AccountCommand.SetAccountEnabled(account, enabled));
     }
 
     public void deleteAccount(AccountId account) throws RefusedException, RequestException {
-        metadata.tell(new AccountCommand.DeleteAccount(account));
+        metadata.submit(new AccountCommand.DeleteAccount(account));
     }
 
     public void setKeyEnabled(String accessKey, boolean enabled) throws RefusedException, RequestException {
-        metadata.tell(new AccountCommand.SetAccessKeyEnabled(accessKey, enabled));
+        metadata.submit(new AccountCommand.SetAccessKeyEnabled(accessKey, enabled));
     }
 
     public void deleteKey(String accessKey) throws RefusedException, RequestException {
-        metadata.tell(new AccountCommand.DeleteAccessKey(accessKey));
+        metadata.submit(new AccountCommand.DeleteAccessKey(accessKey));
     }
 }

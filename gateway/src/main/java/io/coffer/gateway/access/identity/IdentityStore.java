@@ -39,7 +39,7 @@ record IdentityStore(MetadataService metadata, ClusterCredentials credentials) {
     <R extends Reply> R ask(IdentityQuery<R> query) throws RequestException {
         requireOffered();
         try {
-            return metadata.ask(query);
+            return metadata.query(query);
         } catch (RefusedException e) {
             throw error(e);
         }
@@ -47,7 +47,7 @@ record IdentityStore(MetadataService metadata, ClusterCredentials credentials) {
 
     Account account(AccountId id) throws RequestException {
         try {
-            return metadata.ask(new AccountQuery.GetAccount(id)).account();
+            return metadata.query(new AccountQuery.GetAccount(id)).account();
         } catch (RefusedException e) {
             throw error(e);
         }
@@ -55,7 +55,7 @@ record IdentityStore(MetadataService metadata, ClusterCredentials credentials) {
 
     void tell(IdentityCommand command) throws RefusedException, RequestException {
         requireOffered();
-        metadata.tell(command);
+        metadata.submit(command);
     }
 
     /** Makes a change that no key in use can depend on, such as a new user. */

@@ -80,12 +80,12 @@ public final class Tenants {
         try {
             if (idOrName.matches("[0-9]{12}")) {
                 return Optional.of(store.metadata()
-                        .ask(new AccountQuery.GetAccount(new AccountId(idOrName)))
+                        .query(new AccountQuery.GetAccount(new AccountId(idOrName)))
                         .account());
             }
             return store.isOffered()
                     ? Optional.of(store.metadata()
-                            .ask(new IdentityQuery.FindAccount(idOrName))
+                            .query(new IdentityQuery.FindAccount(idOrName))
                             .account())
                     : allAccounts()
                             .filter(account -> account.name().equals(idOrName))
@@ -123,7 +123,7 @@ public final class Tenants {
 
     private Stream<Account> allAccounts() throws RequestException {
         try {
-            return store.metadata().ask(new AccountQuery.ListAccounts()).accounts().stream();
+            return store.metadata().query(new AccountQuery.ListAccounts()).accounts().stream();
         } catch (RefusedException e) {
             throw IdentityStore.error(e);
         }

@@ -30,7 +30,7 @@ public final class RequestIds {
      * @param hostId {@code x-amz-id-2}: the gateway, the request and its time, in base64
      */
     public record Ids(String requestId, String hostId, long nowMillis) {
-        Headers.Builder onto(Headers.Builder headers) {
+        public Headers.Builder onto(Headers.Builder headers) {
             return headers.add("x-amz-request-id", requestId).add("x-amz-id-2", hostId);
         }
 
@@ -38,7 +38,7 @@ public final class RequestIds {
          * Both ids in the form of Swift's one: {@code tx}, 21 hexadecimal digits, a hyphen, and the second in 10 more. The last 16 digits before the
          * hyphen are the request id, so the logs can be searched for them.
          */
-        Ids asTransaction() {
+        public Ids asTransaction() {
             if (requestId.startsWith(TRANSACTION)) {
                 return this;
             }

@@ -32,7 +32,7 @@ final class NamedTexts {
 
     Stored read(String name) throws RequestException {
         try {
-            DocumentReply reply = metadata.ask(new ClusterQuery.GetDocument(name));
+            DocumentReply reply = metadata.query(new ClusterQuery.GetDocument(name));
             return new Stored(reply.revision(), text(reply.value()));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
@@ -45,7 +45,7 @@ final class NamedTexts {
     /** Stores a text in the place of a revision; false if that is no longer the stored one. */
     boolean replace(String name, long revision, String text) throws RequestException {
         try {
-            metadata.tell(new ClusterCommand.SetDocument(name, revision, StandardCharsets.UTF_8.encode(text)));
+            metadata.submit(new ClusterCommand.SetDocument(name, revision, StandardCharsets.UTF_8.encode(text)));
             return true;
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.STALE_EPOCH) {

@@ -75,10 +75,10 @@ final class StoredLayers {
     Tenant tenantOf(AccountId account) throws RequestException {
         try {
             String tenant =
-                    metadata.ask(new AccountQuery.GetAccount(account)).account().tenant();
+                    metadata.query(new AccountQuery.GetAccount(account)).account().tenant();
             List<Tenant> found = tenant.isEmpty()
                     ? List.of()
-                    : metadata.ask(new IdentityQuery.GetTenant(tenant)).tenants();
+                    : metadata.query(new IdentityQuery.GetTenant(tenant)).tenants();
             return found.isEmpty() ? null : found.getFirst();
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_ACCOUNT) {

@@ -8,7 +8,7 @@ import io.coffer.gateway.api.admin.profile.ProfileRoutes;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.OpenApi;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.RouteTable;
 import io.coffer.gateway.api.admin.storage.StorageRoutes;
@@ -21,7 +21,7 @@ final class AdminRoutes {
     private AdminRoutes() {}
 
     static RouteTable of(AdminParts parts) {
-        Reach reach = new Reach(parts);
+        AdminScopeCheck reach = new AdminScopeCheck(parts);
         List<Route> routes = new ArrayList<>();
         routes.addAll(IdentityRoutes.of(parts, reach));
         routes.addAll(StorageRoutes.of(parts, reach));

@@ -13,7 +13,7 @@ public record OwnBucketPolicies(BucketCache buckets, ResourceFacts facts) {
     /** Null unless the account has a bucket of that name. */
     Simulation.@Nullable StoredBucket find(AccountId account, String tenant, String name) throws RequestException {
         try {
-            Bucket bucket = buckets.find(name, tenant);
+            Bucket bucket = buckets.fetch(name, tenant);
             return bucket.owner().equals(account) ? new Simulation.StoredBucket(bucket, facts.policy(bucket)) : null;
         } catch (RequestException e) {
             if (e.error() == RequestError.NO_SUCH_BUCKET) {

@@ -103,7 +103,7 @@ public final class ServerInfo {
         ObjectNode info = contents(null);
         info.put(
                 "deploymentID",
-                Objects.toString(metadata.ask(new ClusterQuery.GetClusterId()).cluster(), ""));
+                Objects.toString(metadata.query(new ClusterQuery.GetClusterId()).cluster(), ""));
         ClusterMap map = protections.currentMap();
         Map<NodeId, List<Disk>> disks = map.disks().values().stream()
                 .sorted(Comparator.comparing(Disk::path))
@@ -190,7 +190,7 @@ public final class ServerInfo {
     }
 
     private BucketsReply buckets(@Nullable AccountId owner, String after) throws RefusedException, RequestException {
-        return metadata.ask(new BucketQuery.ListBuckets(owner, "", after, "", MAX_COUNTED_BUCKETS));
+        return metadata.query(new BucketQuery.ListBuckets(owner, "", after, "", MAX_COUNTED_BUCKETS));
     }
 
     private List<UsageReply> usage(List<Bucket> buckets) throws RefusedException, RequestException {

@@ -117,7 +117,7 @@ final class S3AccessLog {
             return null;
         }
         try {
-            return buckets.recall(name, request.tenant(answered.outcome().identity()));
+            return buckets.getCached(name, request.tenant(answered.outcome().identity()));
         } catch (RequestException e) {
             return null;
         }

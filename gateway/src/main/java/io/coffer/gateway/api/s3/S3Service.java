@@ -315,18 +315,18 @@ public final class S3Service implements ExchangeHandler {
             return perform(operation, request, null, body, place, outcome);
         }
         if (!(target instanceof Target.ObjectTarget) && !LISTINGS.contains(spec.name())) {
-            return perform(operation, request, outcome.found(buckets.find(name, tenant)), body, place, outcome);
+            return perform(operation, request, outcome.found(buckets.fetch(name, tenant)), body, place, outcome);
         }
         // Partitions notice that their bucket is no more; what is asked of a bucket itself has no such guard.
         // The body of a long form can't be read again for the bucket that was made in the place of a remembered one.
-        Bucket recalled = outcome.found(body.canRewind() ? buckets.recall(name, tenant) : buckets.find(name, tenant));
+        Bucket recalled = outcome.found(body.canRewind() ? buckets.getCached(name, tenant) : buckets.fetch(name, tenant));
         try {
             return perform(operation, request, recalled, body, place, outcome);
         } catch (RequestException e) {
             if (e.error() != RequestError.NO_SUCH_BUCKET) {
                 throw e;
             }
-            Bucket found = outcome.found(buckets.find(name, tenant));
+            Bucket found = outcome.found(buckets.fetch(name, tenant));
             if (found.id().equals(recalled.id())) {
                 throw e;
             }
@@ -387,7 +387,7 @@ public final class S3Service implements ExchangeHandler {
     private ObjectBody signedFile(FormUpload form, Request parsed, Identity signer, long now) throws RequestException {
         Bucket bucket;
         try {
-            bucket = buckets.recall(parsed.bucket(), parsed.tenant(signer));
+            bucket = buckets.getCached(parsed.bucket(), parsed.tenant(signer));
         } catch (RequestException e) {
             if (e.error() != RequestError.NO_SUCH_BUCKET) {
                 throw e;

@@ -20,7 +20,7 @@ import io.coffer.gateway.feature.accesslog.LoggedRequest;
 import io.coffer.gateway.feature.delivery.Audience;
 import io.coffer.gateway.feature.delivery.Caching;
 import io.coffer.gateway.feature.delivery.ObjectServer;
-import io.coffer.gateway.feature.delivery.Openness;
+import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.Terms;
 import io.coffer.gateway.feature.delivery.Visit;
 import io.coffer.gateway.feature.delivery.link.LinkBook;
@@ -48,7 +48,7 @@ public final class DeliveryHost implements BucketHost {
             BucketCache buckets,
             BucketDocuments documents,
             SwitchSource switches,
-            Openness openness,
+            DeliveryAccess openness,
 
             Sealer sealer) {}
 
@@ -65,7 +65,7 @@ public final class DeliveryHost implements BucketHost {
     }
 
     private S3Response answer(Visit visit, HostMatch host) throws RequestException {
-        Bucket bucket = parts.buckets().recallPublished(host.bucketName(), host.tenant());
+        Bucket bucket = parts.buckets().getPublished(host.bucketName(), host.tenant());
         if (!host.isOf(bucket)) {
             throw new RequestException(RequestError.NO_SUCH_BUCKET);
         }
@@ -74,7 +74,7 @@ public final class DeliveryHost implements BucketHost {
         if (!visit.peer().secure() && switches.get(Switch.TRANSPORT) == Choices.Transport.HTTPS_ONLY) {
             throw denied("This request must be sent by HTTPS: " + switches.explain(Switch.TRANSPORT) + ".");
         }
-        Openness.State state = parts.openness().of(bucket, switches);
+        DeliveryAccess.State state = parts.openness().of(bucket, switches);
         if (state.policy() == Choices.DeliveryPolicy.OFF) {
             throw denied(state.why());
         }
@@ -90,7 +90,7 @@ public final class DeliveryHost implements BucketHost {
         return serve(visit, new Audience(bucket, switches, parts.openness(), pass, visit.nowMillis()), path.key());
     }
 
-    private Pass admit(Visit visit, Bucket bucket, LinkPath path, Openness.State state) throws RequestException {
+    private Pass admit(Visit visit, Bucket bucket, LinkPath path, DeliveryAccess.State state) throws RequestException {
         String token = path.token();
         if (token == null) {
             throw denied("This file needs a signed link. " + state.why());
@@ -100,7 +100,7 @@ public final class DeliveryHost implements BucketHost {
         Pass pass = links.admit(book(bucket), token, path.key(), visitor);
         if (pass == null) {
             // The link may have been made a moment ago, at another gateway.
-            Bucket now = parts.buckets().find(bucket.qualifiedName());
+            Bucket now = parts.buckets().fetch(bucket.qualifiedName());
             pass = now.id().equals(bucket.id()) ? links.admit(book(now), token, path.key(), visitor) : null;
         }
         if (pass == null) {

@@ -41,7 +41,7 @@ public final class Websites implements BucketHost {
     }
 
     private S3Response answer(Visit visit, HostMatch host) throws RequestException {
-        Bucket bucket = parts.buckets().recallPublished(host.bucketName(), host.tenant());
+        Bucket bucket = parts.buckets().getPublished(host.bucketName(), host.tenant());
         if (!host.isOf(bucket)) {
             throw new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", host.bucketName());
         }

@@ -70,7 +70,7 @@ final class LogSweeper {
     void round(LongPredicate isMine) throws RequestException, RefusedException {
         String after = "";
         while (true) {
-            BucketsReply page = metadata.ask(new BucketQuery.ListBuckets(null, "", after, "", PAGE));
+            BucketsReply page = metadata.query(new BucketQuery.ListBuckets(null, "", after, "", PAGE));
             for (Bucket bucket : page.buckets()) {
                 if (AccessLog.isOn(bucket) && isMine.test(bucket.id().value())) {
                     sweep(bucket);

@@ -84,9 +84,9 @@ final class LogUploads {
         ObjectAttributes attributes = new ObjectAttributes(headers, Map.of())
                 .withAcl(targets.listOf(route, target))
                 .withEncryption(chosen.encryption());
-        UploadId id = UploadId.create(metadata.births().millis(), random.get());
+        UploadId id = UploadId.create(metadata.idClock().millis(), random.get());
         try {
-            metadata.tell(
+            metadata.submit(
                     target,
                     key,
                     partition -> new UploadCommand.CreateUpload(
@@ -146,7 +146,7 @@ final class LogUploads {
                     StoredBody stored = writer.write(target, key, new Lines(lines), digests::update, chosen.sealer())) {
                 String etag = chosen.etag(digests);
                 StoredChecksum checksum = digests.stored(ChecksumAlgorithm.DEFAULT);
-                stored.commit(() -> metadata.tell(
+                stored.commit(() -> metadata.submit(
                         target,
                         key,
                         partition -> new UploadCommand.PutPart(
@@ -204,7 +204,7 @@ final class LogUploads {
     /** An upload that was completed before gives the same answer again. Returns null if it has no parts or is gone. */
     private @Nullable CompleteReply complete(Bucket target, String key, UploadId id) throws RequestException {
         try {
-            return metadata.tell(
+            return metadata.submit(
                     target,
                     key,
                     partition -> UploadCommand.CompleteUpload.ofAllParts(partition, key, id, target.versioning()));
@@ -222,9 +222,9 @@ final class LogUploads {
 
     /** An upload without parts is left alone as long as its first part may be on the way. */
     private void abortIfAbandoned(Bucket target, String key, UploadId id) throws RequestException {
-        if (metadata.births().millis() - id.birthMillis() > ABANDONED_AFTER.toMillis()) {
+        if (metadata.idClock().millis() - id.birthMillis() > ABANDONED_AFTER.toMillis()) {
             try {
-                metadata.tell(target, key, partition -> new UploadCommand.AbortUpload(partition, key, id));
+                metadata.submit(target, key, partition -> new UploadCommand.AbortUpload(partition, key, id));
             } catch (RefusedException e) {
                 goneOrThrow(Refusals.toS3(e));
             }

@@ -119,7 +119,7 @@ public final class Cors {
         CorsConfiguration found = standard;
         if (name != null) {
             try {
-                found = find(buckets.recall(name, tenant));
+                found = find(buckets.getCached(name, tenant));
             } catch (RequestException e) {
                 if (e.error() != RequestError.NO_SUCH_BUCKET) {
                     throw e;
@@ -145,7 +145,7 @@ public final class Cors {
         String name = asked.target().bucketName();
         CorsConfiguration found;
         try {
-            found = name == null ? standard : find(buckets.recall(name, asked.tenant(sender)));
+            found = name == null ? standard : find(buckets.getCached(name, asked.tenant(sender)));
         } catch (RequestException e) {
             // The request itself ends with that, or does without a bucket.
             found = e.error() == RequestError.NO_SUCH_BUCKET ? standard : null;

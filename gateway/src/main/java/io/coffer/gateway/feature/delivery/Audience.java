@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record Audience(
         Bucket bucket,
         Switches switches,
-        Openness openness,
+        DeliveryAccess openness,
         @Nullable Pass pass,
         long nowMillis) implements Terms.Check {
     public boolean covers(String key) {

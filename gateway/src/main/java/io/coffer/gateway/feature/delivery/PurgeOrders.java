@@ -35,7 +35,7 @@ public final class PurgeOrders {
         for (int attempt = 1; ; attempt++) {
             Stored before = read();
             try {
-                metadata.tell(new ClusterCommand.SetDocument(
+                metadata.submit(new ClusterCommand.SetDocument(
                         NAME,
                         before.revision(),
                         before.purges().with(bucket.id(), prefix).encode()));
@@ -50,7 +50,7 @@ public final class PurgeOrders {
 
     private Stored read() throws RequestException {
         try {
-            DocumentReply reply = metadata.ask(new ClusterQuery.GetDocument(NAME));
+            DocumentReply reply = metadata.query(new ClusterQuery.GetDocument(NAME));
             return new Stored(reply.revision(), Purges.decode(reply.value()));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {

@@ -53,7 +53,7 @@ public final class StoredObjects implements ObjectSource {
             return null;
         }
         try {
-            ObjectVersion version = metadata.ask(
+            ObjectVersion version = metadata.query(
                             bucket, key, partition -> new ObjectQuery.GetObject(partition, key, selector, Window.NONE))
                     .version();
             if (version.deleteMarker()) {
@@ -88,7 +88,7 @@ public final class StoredObjects implements ObjectSource {
         String key = version.key();
         Encryption encryption = version.attributes().encryption();
         try {
-            List<DataRun> runs = metadata.ask(
+            List<DataRun> runs = metadata.query(
                             bucket,
                             key,
                             partition -> new ObjectQuery.ReadRuns(partition, key, version.version(), offset, length))

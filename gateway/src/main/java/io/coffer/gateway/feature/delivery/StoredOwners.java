@@ -6,7 +6,7 @@ import io.coffer.gateway.access.auth.AccountBlocks;
 import io.coffer.gateway.core.error.RequestException;
 
 /** Reads the state of accounts from the metadata. Thread-safe. */
-public final class StoredOwners implements Openness.Accounts {
+public final class StoredOwners implements DeliveryAccess.Accounts {
     private final AccountBlocks blocks;
 
     public StoredOwners(AccountBlocks blocks) {
@@ -14,10 +14,10 @@ public final class StoredOwners implements Openness.Accounts {
     }
 
     @Override
-    public Openness.Owner find(AccountId id) throws RequestException {
+    public DeliveryAccess.Owner find(AccountId id) throws RequestException {
         Account account = blocks.enabled(id);
         return account == null
-                ? new Openness.Owner("", false, true)
-                : new Openness.Owner(account.canonicalId(), true, Openness.isAgainstPolicies(blocks.get(id)));
+                ? new DeliveryAccess.Owner("", false, true)
+                : new DeliveryAccess.Owner(account.canonicalId(), true, DeliveryAccess.isAgainstPolicies(blocks.get(id)));
     }
 }

@@ -87,7 +87,7 @@ final class DomainDocuments {
 
     private DocumentReply read(String name) throws RefusedException, RequestException {
         try {
-            return metadata.ask(new ClusterQuery.GetDocument(name));
+            return metadata.query(new ClusterQuery.GetDocument(name));
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.NO_SUCH_DOCUMENT) {
                 throw e;
@@ -97,7 +97,7 @@ final class DomainDocuments {
     }
 
     private long write(String name, long revision, ByteBuffer value) throws RefusedException, RequestException {
-        return metadata.tell(new ClusterCommand.SetDocument(name, revision, value))
+        return metadata.submit(new ClusterCommand.SetDocument(name, revision, value))
                 .revision();
     }
 }

@@ -127,7 +127,7 @@ public final class Domains {
                     Reason.TAKEN,
                     name + " is one of the store's own host names, by s3.domains and the templates of hosts");
         }
-        boolean ofNode = metadata.ask(new ClusterQuery.GetClusterMap()).map().nodes().values().stream()
+        boolean ofNode = metadata.query(new ClusterQuery.GetClusterMap()).map().nodes().values().stream()
                 .anyMatch(node -> node.address().regionMatches(true, 0, name + ":", 0, name.length() + 1));
         if (ofNode) {
             throw new DomainException(Reason.TAKEN, name + " is the name of a node of the cluster");

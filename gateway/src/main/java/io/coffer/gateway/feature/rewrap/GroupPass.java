@@ -99,13 +99,13 @@ final class GroupPass {
 
     private SealsPage ask(SealTable table, ByteBuffer prefix, ByteBuffer after, int rows)
             throws RequestException, RefusedException {
-        SealsPage page = metadata.ask(group, new FindSeals(key.id(), below, table, prefix, after, rows));
+        SealsPage page = metadata.query(group, new FindSeals(key.id(), below, table, prefix, after, rows));
         scanned += page.scanned();
         return page;
     }
 
     private SealsReply tell(List<SealRenewal> renewals) throws RequestException, RefusedException {
-        SealsReply reply = metadata.tell(group, new RenewSeals(key.id(), below, renewals));
+        SealsReply reply = metadata.submit(group, new RenewSeals(key.id(), below, renewals));
         renewed += reply.replaced();
         return reply;
     }

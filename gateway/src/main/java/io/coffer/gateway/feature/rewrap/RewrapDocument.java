@@ -40,7 +40,7 @@ final class RewrapDocument {
 
     private Found find() throws RequestException {
         try {
-            DocumentReply reply = metadata.ask(new ClusterQuery.GetDocument(NAME));
+            DocumentReply reply = metadata.query(new ClusterQuery.GetDocument(NAME));
             return new Found(reply.revision(), RewrapCodec.decode(reply.value()));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
@@ -58,7 +58,7 @@ final class RewrapDocument {
                 return;
             }
             try {
-                metadata.tell(new ClusterCommand.SetDocument(NAME, found.revision, RewrapCodec.encode(changed)));
+                metadata.submit(new ClusterCommand.SetDocument(NAME, found.revision, RewrapCodec.encode(changed)));
                 return;
             } catch (RefusedException e) {
                 if (e.refusal() != Refusal.STALE_EPOCH || attempt == Limits.MAX_ATTEMPTS) {

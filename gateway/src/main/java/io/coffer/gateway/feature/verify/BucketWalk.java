@@ -115,7 +115,7 @@ final class BucketWalk {
             return List.of();
         }
         try {
-            PartsPage page = metadata.ask(
+            PartsPage page = metadata.query(
                     bucket, last.key(), at -> new UploadQuery.ListParts(at, last.key(), upload, last.part(), LISTED));
             return page.parts().stream().map(last::withPart).toList();
         } catch (RefusedException e) {

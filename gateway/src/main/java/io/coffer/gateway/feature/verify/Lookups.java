@@ -38,7 +38,7 @@ final class Lookups {
         UploadId upload = subject.upload();
         try {
             if (upload != null) {
-                return metadata.ask(
+                return metadata.query(
                                 bucket,
                                 key,
                                 at -> new UploadQuery.ReadPartRuns(at, key, upload, subject.part(), offset, length))
@@ -49,7 +49,7 @@ final class Lookups {
                     ? VersionSelector.NULL
                     : new VersionSelector.Exact(Objects.requireNonNull(subject.version()));
             Window window = new Window.Range(offset, length);
-            return metadata.ask(bucket, key, at -> new ObjectQuery.GetObject(at, key, version, window))
+            return metadata.query(bucket, key, at -> new ObjectQuery.GetObject(at, key, version, window))
                     .runs();
         } catch (RefusedException e) {
             return switch (e.refusal()) {
@@ -70,7 +70,7 @@ final class Lookups {
     Optional<Volume> volume(VolumeId id) throws RequestException {
         try {
             return Optional.of(
-                    metadata.ask(new ClusterQuery.GetMemberMarks(id, 0)).volume());
+                    metadata.query(new ClusterQuery.GetMemberMarks(id, 0)).volume());
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_VOLUME) {
                 return Optional.empty();
@@ -84,7 +84,7 @@ final class Lookups {
         List<ExtentId> left = extents;
         try {
             for (int i = 0; i < groups.size() && !left.isEmpty(); i++) {
-                left = metadata.ask(groups.get(i), new ReclaimQuery.FindUnreferenced(left))
+                left = metadata.query(groups.get(i), new ReclaimQuery.FindUnreferenced(left))
                         .extents();
             }
         } catch (RefusedException e) {

@@ -96,7 +96,7 @@ public final class Verifier {
         ExtentCheck extents = new ExtentCheck(lookups, disks, proven, cursor, report);
         SubjectCheck subjects = new SubjectCheck(lookups, extents, allowance, report);
         BucketWalk bucketWalk = new BucketWalk(metadata, scope.prefix(), subjects, allowance, report);
-        DiskWalk diskWalk = new DiskWalk(lookups, disks, metadata.births().millis(), report);
+        DiskWalk diskWalk = new DiskWalk(lookups, disks, metadata.idClock().millis(), report);
 
         InBucket inBucket = cursor.inBucket();
         OnDisk onDisk = cursor.onDisk();
@@ -118,7 +118,7 @@ public final class Verifier {
 
     private @Nullable InBucket bucketAfter(String name) throws RequestException {
         try {
-            List<Bucket> next = metadata.ask(new BucketQuery.ListBuckets(null, "", name, "", 1))
+            List<Bucket> next = metadata.query(new BucketQuery.ListBuckets(null, "", name, "", 1))
                     .buckets();
             return next.isEmpty() ? null : InBucket.start(next.getFirst().qualifiedName());
         } catch (RefusedException e) {

@@ -21,7 +21,7 @@ import io.coffer.gateway.core.policy.BucketPolicy;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.delivery.ObjectServer;
-import io.coffer.gateway.feature.delivery.Openness;
+import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.Terms;
 import io.coffer.gateway.feature.delivery.Visit;
 import io.coffer.gateway.store.payload.PayloadCheck;
@@ -34,10 +34,10 @@ public final class AnonymousVisitors {
 
     private final AccessCheck access;
 
-    private final Openness openness;
+    private final DeliveryAccess openness;
 
     /** @param access for a host, decides with the facts of {@link #asServed} */
-    public AnonymousVisitors(AccessCheck access, Openness openness) {
+    public AnonymousVisitors(AccessCheck access, DeliveryAccess openness) {
         this.access = access;
 
         this.openness = openness;

@@ -8,14 +8,14 @@ import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.core.xml.WebsiteConfiguration;
-import io.coffer.gateway.feature.delivery.Openness;
+import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.Terms;
 import io.coffer.gateway.feature.delivery.Visit;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a bucket is served as a website, and what a visitor may have of it. Thread-safe. */
-public record SiteRules(BucketDocuments documents, Openness openness, AnonymousVisitors anonymous) {
+public record SiteRules(BucketDocuments documents, DeliveryAccess openness, AnonymousVisitors anonymous) {
     /** The configuration of a site that is served. Otherwise the refusal names the setting that is in the way. */
     public WebsiteConfiguration require(Bucket bucket, Switches switches) throws RequestException {
         if (!switches.get(Switch.WEBSITE)) {

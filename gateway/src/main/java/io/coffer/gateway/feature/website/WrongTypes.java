@@ -57,7 +57,7 @@ public record WrongTypes(MetadataService metadata) {
     private Optional<WrongType> look(Bucket bucket, String key, boolean correct) throws RequestException {
         ObjectVersion version;
         try {
-            version = metadata.ask(
+            version = metadata.query(
                             bucket,
                             key,
                             partition -> new ObjectQuery.GetObject(partition, key, VersionSelector.LATEST, Window.NONE))
@@ -85,7 +85,7 @@ public record WrongTypes(MetadataService metadata) {
         ObjectAttributes attributes = version.attributes().withHeaders(headers).withLock(VersionLock.NONE);
         String key = version.key();
         try {
-            metadata.tell(
+            metadata.submit(
                     bucket,
                     key,
                     partition -> new ObjectCommand.PutObject(

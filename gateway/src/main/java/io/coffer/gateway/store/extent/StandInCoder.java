@@ -72,7 +72,7 @@ public final class StandInCoder {
         try (writer) {
             write(standIn, writer);
             mayCount = true;
-            metadata.tell(
+            metadata.submit(
                     standIn.owner(),
                     new ReplaceStandIn(
                             standIn.extent(), writer.extent(), writer.volume().id()));

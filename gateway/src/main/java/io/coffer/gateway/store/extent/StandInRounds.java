@@ -113,7 +113,7 @@ public final class StandInRounds implements AutoCloseable {
         ExtentId after = null;
         while (true) {
             List<ExtentSlice> page =
-                    metadata.ask(group, new ListStandIns(after, PAGE)).extents();
+                    metadata.query(group, new ListStandIns(after, PAGE)).extents();
             LongPredicate isMine = GatewayShare.of(maps.get(), self);
             for (ExtentSlice standIn : page) {
                 if (isMine.test(standIn.extent().low())) {

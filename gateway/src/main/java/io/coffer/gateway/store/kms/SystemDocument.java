@@ -50,7 +50,7 @@ final class SystemDocument<T> {
     /** What it says now. */
     Found<T> find() throws RequestException {
         try {
-            DocumentReply reply = metadata.ask(new ClusterQuery.GetDocument(name));
+            DocumentReply reply = metadata.query(new ClusterQuery.GetDocument(name));
             Found<T> known = last;
             if (known.revision == reply.revision()) {
                 return known;
@@ -79,7 +79,7 @@ final class SystemDocument<T> {
                 throw new KeyStoreException(KeyStoreException.Reason.FULL, "the key store has no room for more");
             }
             try {
-                long revision = metadata.tell(new ClusterCommand.SetDocument(name, found.revision, document))
+                long revision = metadata.submit(new ClusterCommand.SetDocument(name, found.revision, document))
                         .revision();
                 return new Found<>(revision, changed);
             } catch (RefusedException e) {

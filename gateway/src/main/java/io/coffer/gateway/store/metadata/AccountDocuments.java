@@ -32,7 +32,7 @@ public final class AccountDocuments {
 
     private @Nullable DocumentReply ask(AccountId account) throws RequestException {
         try {
-            return metadata.ask(new ClusterQuery.GetDocument(kind + account.value()));
+            return metadata.query(new ClusterQuery.GetDocument(kind + account.value()));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
                 return null;
@@ -45,7 +45,7 @@ public final class AccountDocuments {
     public void set(AccountId account, @Nullable ByteBuffer value) throws RequestException {
         DocumentReply now = ask(account);
         try {
-            metadata.tell(new ClusterCommand.SetDocument(
+            metadata.submit(new ClusterCommand.SetDocument(
                     kind + account.value(),
                     now == null ? 0 : now.revision(),
                     value == null ? ByteBuffer.allocate(0) : value));

@@ -37,8 +37,8 @@ public final class BucketCache {
     }
 
     /** The bucket with this {@link Bucket#qualifiedName}, as it is now. NoSuchBucket. */
-    public Bucket find(String qualifiedName) throws RequestException {
-        return find(qualifiedName, "");
+    public Bucket fetch(String qualifiedName) throws RequestException {
+        return fetch(qualifiedName, "");
     }
 
     /**
@@ -46,7 +46,7 @@ public final class BucketCache {
      *
      * @param tenant that of the host name, or else of the sender's account; null or empty for none
      */
-    public Bucket find(String name, @Nullable String tenant) throws RequestException {
+    public Bucket fetch(String name, @Nullable String tenant) throws RequestException {
         long now = clock.millis();
         String within = tenant == null ? "" : tenant;
         try {
@@ -61,12 +61,12 @@ public final class BucketCache {
     }
 
     /** The bucket with this {@link Bucket#qualifiedName}, as it was at most a second ago. NoSuchBucket. */
-    public Bucket recall(String qualifiedName) throws RequestException {
-        return recall(qualifiedName, "");
+    public Bucket getCached(String qualifiedName) throws RequestException {
+        return getCached(qualifiedName, "");
     }
 
-    /** Like {@link #find(String, String)}, but as the bucket was at most a second ago, for requests that go on to one of its partitions. */
-    public Bucket recall(String name, @Nullable String tenant) throws RequestException {
+    /** Like {@link #fetch(String, String)}, but as the bucket was at most a second ago, for requests that go on to one of its partitions. */
+    public Bucket getCached(String name, @Nullable String tenant) throws RequestException {
         BucketName asked = BucketName.parse(name);
         Bucket known = recent(asked);
         if (known == null
@@ -75,15 +75,15 @@ public final class BucketCache {
                 && asked.tenant().isEmpty()) {
             known = recent(new BucketName(tenant, name));
         }
-        return known == null ? find(name, tenant) : known;
+        return known == null ? fetch(name, tenant) : known;
     }
 
     /**
-     * Like {@link #recall(String, String)}, for a host that shows a bucket to visitors. Under a tenant's host name only the buckets of its own
+     * Like {@link #getCached(String, String)}, for a host that shows a bucket to visitors. Under a tenant's host name only the buckets of its own
      * accounts are found, so that nobody else can publish there.
      */
-    public Bucket recallPublished(String name, @Nullable String tenant) throws RequestException {
-        Bucket bucket = recall(name, tenant);
+    public Bucket getPublished(String name, @Nullable String tenant) throws RequestException {
+        Bucket bucket = getCached(name, tenant);
         if (tenant == null
                 || tenant.isEmpty()
                 || tenant.equals(bucket.tenant())
@@ -109,7 +109,7 @@ public final class BucketCache {
     }
 
     /** Takes over a bucket as a change has left it: whoever asks from now on sees at least that. */
-    public void learn(Bucket changed) {
+    public void put(Bucket changed) {
         remember(new Seen(changed, clock.millis()));
     }
 
@@ -133,7 +133,7 @@ public final class BucketCache {
         return overtaken ? known : found;
     }
 
-    /** The next {@link #recall} asks anew. */
+    /** The next {@link #getCached} asks anew. */
     public void forget(String qualifiedName) {
         seen.remove(BucketName.parse(qualifiedName).folded());
     }

@@ -73,7 +73,7 @@ public final class BucketDocuments {
     private @Nullable Kept fetch(Name name, AccountId owner, Parser<?> parser) throws RequestException {
         BucketDocumentReply reply;
         try {
-            reply = metadata.ask(new BucketQuery.GetBucketDocument(name.bucket, name.kind));
+            reply = metadata.query(new BucketQuery.GetBucketDocument(name.bucket, name.kind));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
                 return null;

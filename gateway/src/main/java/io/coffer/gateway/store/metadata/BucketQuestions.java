@@ -61,7 +61,7 @@ final class BucketQuestions {
                 RequestError error = refused;
                 if (waits && error == RequestError.SERVICE_UNAVAILABLE) {
                     // A question of its own would make this request wait out a second deadline.
-                    RequestPatience.exhaust();
+                    RequestDeadline.exhaust();
                 } else if (begun.get() == before || bucket == null && error == null) {
                     return fetch(name, tenant);
                 }

@@ -86,7 +86,7 @@ public final class ClusterMapCache {
         begun = number;
         long now = clock.millis();
         try {
-            map = metadata.ask(new ClusterQuery.GetClusterMap()).map();
+            map = metadata.query(new ClusterQuery.GetClusterMap()).map();
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }

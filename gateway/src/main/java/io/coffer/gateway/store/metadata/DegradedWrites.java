@@ -103,7 +103,7 @@ public final class DegradedWrites {
             for (int from = 0; from < all.size(); from += MAX_PER_COMMAND) {
                 List<MissedWrite> part = all.subList(from, Math.min(all.size(), from + MAX_PER_COMMAND));
                 batch.stale.addAll(
-                        metadata.tell(GroupId.SYSTEM, new MarkBehind(part)).stale());
+                        metadata.submit(GroupId.SYSTEM, new MarkBehind(part)).stale());
             }
         } catch (RefusedException e) {
             failure = Refusals.toS3(e);

@@ -73,7 +73,7 @@ public final class MetadataService {
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
     private final MetadataClient client;
-    private final InstantSource births;
+    private final InstantSource idClock;
     private final Supplier<RandomGenerator> random;
     private final Duration deadline;
     private final LongAdder repeats = new LongAdder();
@@ -84,12 +84,12 @@ public final class MetadataService {
 
     /**
      * @param random a source for the calling thread
-     * @param deadline how long one call may take altogether; see also {@link RequestPatience}
+     * @param deadline how long one call may take altogether; see also {@link RequestDeadline}
      */
     public MetadataService(
             MetadataClient client, InstantSource clock, Supplier<RandomGenerator> random, Duration deadline) {
         this.client = client;
-        this.births = () -> Instant.ofEpochMilli(client.birthMillis(clock.millis()));
+        this.idClock = () -> Instant.ofEpochMilli(client.birthMillis(clock.millis()));
         this.random = random;
         this.deadline = deadline;
     }
@@ -129,7 +129,7 @@ public final class MetadataService {
 
     private @Nullable Bucket find(BucketName name) throws RequestException {
         try {
-            Bucket bucket = ask(new BucketQuery.GetBucket(name.folded())).bucket();
+            Bucket bucket = query(new BucketQuery.GetBucket(name.folded())).bucket();
             return bucket.state() != Bucket.State.CREATING && bucket.isNamed(name) ? bucket : null;
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
@@ -144,7 +144,7 @@ public final class MetadataService {
         List<UsageReply> usage = new ArrayList<>();
         for (Partition partition : bucket.partitions()) {
             try {
-                usage.add(ask(partition.group(), new GetUsage(ref(bucket, partition))));
+                usage.add(query(partition.group(), new GetUsage(ref(bucket, partition))));
             } catch (RefusedException e) {
                 if (e.refusal() != Refusal.WRONG_PARTITION) {
                     throw e;
@@ -154,41 +154,41 @@ public final class MetadataService {
         return usage;
     }
 
-    public <R extends Reply> R ask(SystemGroupQuery<R> query) throws RefusedException, RequestException {
-        return ask(GroupId.SYSTEM, query);
+    public <R extends Reply> R query(SystemGroupQuery<R> query) throws RefusedException, RequestException {
+        return query(GroupId.SYSTEM, query);
     }
 
-    public <R extends Reply> R tell(SystemGroupCommand<R> command) throws RefusedException, RequestException {
-        return tell(GroupId.SYSTEM, command);
+    public <R extends Reply> R submit(SystemGroupCommand<R> command) throws RefusedException, RequestException {
+        return submit(GroupId.SYSTEM, command);
     }
 
     /** Asks the group that holds the key. */
-    public <R extends Reply> R ask(
+    public <R extends Reply> R query(
             Bucket bucket, String key, Function<PartitionRef, ? extends BucketGroupQuery<R>> query)
             throws RefusedException, RequestException {
-        return routed(bucket, key, partition -> ask(partition.group(), query.apply(ref(bucket, partition))));
+        return routed(bucket, key, partition -> query(partition.group(), query.apply(ref(bucket, partition))));
     }
 
     /** Commits a command in the group that holds the key. */
-    public <R extends Reply> R tell(
+    public <R extends Reply> R submit(
             Bucket bucket, String key, Function<PartitionRef, ? extends BucketGroupCommand<R>> command)
             throws RefusedException, RequestException {
-        return routed(bucket, key, partition -> tell(partition.group(), command.apply(ref(bucket, partition))));
+        return routed(bucket, key, partition -> submit(partition.group(), command.apply(ref(bucket, partition))));
     }
 
     /** Asks one group, without routing. */
-    public <R extends Reply> R ask(GroupId group, Query<R> query) throws RefusedException, RequestException {
+    public <R extends Reply> R query(GroupId group, Query<R> query) throws RefusedException, RequestException {
         return traced(query, () -> retried(group, () -> client.query(group, query)));
     }
 
     /** When what is made now should be born: {@link MetadataClient#birthMillis}. */
-    public InstantSource births() {
-        return births;
+    public InstantSource idClock() {
+        return idClock;
     }
 
     /** Commits a command in one group, without routing. */
-    public <R extends Reply> R tell(GroupId group, Command<R> command) throws RefusedException, RequestException {
-        RequestId request = RequestId.create(births.millis(), random.get());
+    public <R extends Reply> R submit(GroupId group, Command<R> command) throws RefusedException, RequestException {
+        RequestId request = RequestId.create(idClock.millis(), random.get());
         return traced(command, () -> retried(group, () -> client.submit(group, request, command)));
     }
 
@@ -196,7 +196,7 @@ public final class MetadataService {
     public boolean hasReached(int wanted) throws RequestException {
         if (version < wanted) {
             try {
-                version = ask(new ClusterQuery.GetClusterId()).version();
+                version = query(new ClusterQuery.GetClusterId()).version();
             } catch (RefusedException e) {
                 throw Refusals.toS3(e);
             }
@@ -294,7 +294,7 @@ public final class MetadataService {
 
     private <R> R retried(GroupId group, Supplier<CompletableFuture<R>> call)
             throws RefusedException, RequestException {
-        Duration patience = RequestPatience.of(deadline);
+        Duration patience = RequestDeadline.of(deadline);
         long start = System.nanoTime();
         Duration pause = FIRST_PAUSE;
         int turnedAway = 0;
@@ -303,7 +303,7 @@ public final class MetadataService {
             Duration left = patience.minusNanos(System.nanoTime() - start);
             try {
                 R reply = await(call.get(), left);
-                RequestPatience.restore();
+                RequestDeadline.restore();
                 return reply;
             } catch (RefusedException e) {
                 if (e.refusal() == Refusal.NODE_REMOVED) {
@@ -316,7 +316,7 @@ public final class MetadataService {
                 // A bucket group reaches the cluster's version a moment after the system group.
                 boolean catchingUp = e.refusal() == Refusal.VERSION_TOO_LOW && !group.isSystem();
                 if (!catchingUp || left.minus(pause).isNegative()) {
-                    throw e.refusal() == Refusal.NO_SPACE && client.isOfOneProcess() ? e.untilHelped() : e;
+                    throw e.refusal() == Refusal.NO_SPACE && client.isOfOneProcess() ? e.asPermanent() : e;
                 }
             } catch (MetadataUnavailableException e) {
                 boolean late = left.minus(pause).isNegative();
@@ -332,7 +332,7 @@ public final class MetadataService {
                         inDoubt = true;
                         if (late) {
                             unanswered.increment();
-                            RequestPatience.exhaust();
+                            RequestDeadline.exhaust();
                             LOG.warn("metadata unavailable for {}: {}", patience, e.getMessage());
                             throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
                         }

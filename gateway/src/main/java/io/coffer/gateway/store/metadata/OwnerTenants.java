@@ -35,7 +35,7 @@ final class OwnerTenants {
 
     private String ask(AccountId owner) throws RequestException {
         try {
-            return metadata.ask(new AccountQuery.GetAccount(owner)).account().tenant();
+            return metadata.query(new AccountQuery.GetAccount(owner)).account().tenant();
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_ACCOUNT) {
                 return "";

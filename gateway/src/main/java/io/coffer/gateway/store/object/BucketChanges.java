@@ -39,9 +39,9 @@ public final class BucketChanges {
     /** Changes a setting; when this returns, it is in force. InvalidBucketState. */
     public void set(Bucket bucket, BucketSetting setting) throws RequestException {
         try {
-            Bucket changed = metadata.tell(new BucketCommand.SetBucketSetting(bucket.id(), setting))
+            Bucket changed = metadata.submit(new BucketCommand.SetBucketSetting(bucket.id(), setting))
                     .bucket();
-            buckets.learn(changed);
+            buckets.put(changed);
             settle(changed);
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
@@ -60,9 +60,9 @@ public final class BucketChanges {
         PartitionSettings told = bucket.settings().partition();
         try {
             for (Partition partition : bucket.partitions()) {
-                metadata.tell(partition.group(), new PartitionCommand.ApplySettings(bucket.id(), partition.id(), told));
+                metadata.submit(partition.group(), new PartitionCommand.ApplySettings(bucket.id(), partition.id(), told));
             }
-            buckets.learn(metadata.tell(new BucketCommand.NoteSettingsApplied(bucket.id(), told.revision()))
+            buckets.put(metadata.submit(new BucketCommand.NoteSettingsApplied(bucket.id(), told.revision()))
                     .bucket());
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
@@ -103,10 +103,10 @@ public final class BucketChanges {
             try {
                 BucketDocumentReply before = stored(bucket, kind);
                 ByteBuffer after = change.of(before == null ? null : before.content());
-                Bucket changed = metadata.tell(new BucketCommand.SetBucketDocument(
+                Bucket changed = metadata.submit(new BucketCommand.SetBucketDocument(
                                 bucket.id(), kind, after, before == null ? 0 : before.revision()))
                         .bucket();
-                buckets.learn(changed);
+                buckets.put(changed);
                 return changed;
             } catch (RefusedException e) {
                 if (e.refusal() != Refusal.STALE_EPOCH || attempt == MAX_ATTEMPTS) {
@@ -119,7 +119,7 @@ public final class BucketChanges {
     private @Nullable BucketDocumentReply stored(Bucket bucket, DocumentKind kind)
             throws RefusedException, RequestException {
         try {
-            return metadata.ask(new BucketQuery.GetBucketDocument(bucket.id(), kind));
+            return metadata.query(new BucketQuery.GetBucketDocument(bucket.id(), kind));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
                 return null;
@@ -130,7 +130,7 @@ public final class BucketChanges {
 
     private void setDocument(Bucket bucket, DocumentKind kind, @Nullable ByteBuffer content) throws RequestException {
         try {
-            buckets.learn(metadata.tell(new BucketCommand.SetBucketDocument(bucket.id(), kind, content))
+            buckets.put(metadata.submit(new BucketCommand.SetBucketDocument(bucket.id(), kind, content))
                     .bucket());
         } catch (RefusedException e) {
             throw Refusals.toS3(e);

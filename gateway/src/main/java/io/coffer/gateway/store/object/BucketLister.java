@@ -39,7 +39,7 @@ public final class BucketLister {
     public Page<ObjectVersion> objects(Bucket bucket, String prefix, String delimiter, String after, int limit)
             throws RequestException {
         return pages(bucket, prefix, after, limit, ObjectVersion::key, asked -> {
-            ObjectsPage page = metadata.ask(
+            ObjectsPage page = metadata.query(
                     asked.group(),
                     new ObjectQuery.ListObjects(
                             asked.partition(), prefix, delimiter, asked.after(), asked.limit(), asked.resume()));
@@ -57,7 +57,7 @@ public final class BucketLister {
             int limit)
             throws RequestException {
         return pages(bucket, prefix, after, limit, ObjectVersion::key, asked -> {
-            VersionsPage page = metadata.ask(
+            VersionsPage page = metadata.query(
                     asked.group(),
                     new ObjectQuery.ListVersions(
                             asked.partition(),
@@ -77,7 +77,7 @@ public final class BucketLister {
             Bucket bucket, String prefix, String delimiter, String after, @Nullable UploadId afterUpload, int limit)
             throws RequestException {
         return pages(bucket, prefix, after, limit, Upload::key, asked -> {
-            UploadsPage page = metadata.ask(
+            UploadsPage page = metadata.query(
                     asked.group(),
                     new UploadQuery.ListUploads(
                             asked.partition(),

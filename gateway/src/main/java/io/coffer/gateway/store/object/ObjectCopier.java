@@ -196,7 +196,7 @@ public final class ObjectCopier {
         String key = source.name().key();
         ObjectReply found;
         try {
-            found = metadata.ask(
+            found = metadata.query(
                     source.bucket(), key, partition -> new ObjectQuery.GetObject(partition, key, version, window));
         } catch (RefusedException e) {
             throw new RefusedException(Refusal.SOURCE_CHANGED);

@@ -102,7 +102,7 @@ public final class ObjectReader {
 
     private ObjectPieces pieces(
             Bucket bucket, String key, ObjectReply found, @Nullable DataKeys keys, @Nullable DownloadBuffers lending) {
-        ObjectPieces.MoreRuns more = done -> metadata.ask(
+        ObjectPieces.MoreRuns more = done -> metadata.query(
                         bucket,
                         key,
                         partition -> new ObjectQuery.ReadRuns(

@@ -36,7 +36,7 @@ import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
-import io.coffer.gateway.feature.delivery.Openness;
+import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.PublicAddresses;
 import io.coffer.gateway.feature.delivery.StoredObjects;
 import io.coffer.gateway.feature.delivery.StoredOwners;
@@ -134,7 +134,7 @@ abstract class AdminFixture {
                                             ""),
                                     BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 2)),
                             masterKeys),
-                    new Openness(new StoredOwners(new AccountBlocks(metadata, clock)), masterKeys, clock),
+                    new DeliveryAccess(new StoredOwners(new AccountBlocks(metadata, clock)), masterKeys, clock),
                     new PublicAddresses(List.of()),
                     new BucketChanges(metadata, new BucketCache(metadata, clock)),
                     new BucketDocuments(metadata),

@@ -5,9 +5,9 @@ import io.coffer.gateway.core.http.BodyTransfer;
 /** A body's transfer that is in whatever state a test gives it. */
 public final class FakeTransfer implements BodyTransfer {
     boolean complete;
-    boolean slow;
-    long bytes;
-    boolean wasCut;
+    public boolean slow;
+    public long bytes;
+    public boolean wasCut;
 
     @Override
     public boolean isComplete() {

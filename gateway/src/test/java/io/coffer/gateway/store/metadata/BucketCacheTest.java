@@ -80,23 +80,23 @@ final class BucketCacheTest {
         Bucket bucket = createBucket();
         group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.IDENTITIES));
         group.tell(new IdentityCommand.PutTenant(new Tenant("campus", "", true, 0), true));
-        assertThat(direct.recallPublished("bucket", null).id()).isEqualTo(bucket.id());
-        assertThatThrownBy(() -> direct.recallPublished("bucket", "campus"))
+        assertThat(direct.getPublished("bucket", null).id()).isEqualTo(bucket.id());
+        assertThatThrownBy(() -> direct.getPublished("bucket", "campus"))
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.NO_SUCH_BUCKET));
 
         group.tell(new IdentityCommand.SetAccountTenant(bucket.owner(), "campus"));
         now.addAndGet(BucketCache.MAX_AGE_MILLIS);
-        assertThat(direct.recallPublished("bucket", "campus").id()).isEqualTo(bucket.id());
+        assertThat(direct.getPublished("bucket", "campus").id()).isEqualTo(bucket.id());
     }
 
     @Test
     void manyWhoMissABucketAtTheSameTimeAskOnce() throws Exception {
         try (ExecutorService threads =
                 Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
-            Future<Bucket> first = threads.submit(() -> buckets.recall("bucket"));
+            Future<Bucket> first = threads.submit(() -> buckets.getCached("bucket"));
             Awaitility.await().until(() -> questions.size() == 1);
-            List<Future<Bucket>> others = askAtOnce(threads, () -> buckets.recall("bucket"));
+            List<Future<Bucket>> others = askAtOnce(threads, () -> buckets.getCached("bucket"));
             assertThat(questions.size()).isOne();
             questions.take().release();
             assertMissing(first);
@@ -114,9 +114,9 @@ final class BucketCacheTest {
     void whoWaitedForAQuestionThatFoundNoMetadataDoesNotWaitAgain() throws Exception {
         try (ExecutorService threads =
                 Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
-            Future<Bucket> first = threads.submit(() -> buckets.recall("bucket"));
+            Future<Bucket> first = threads.submit(() -> buckets.getCached("bucket"));
             HeldCalls.Held question = questions.take();
-            List<Future<Bucket>> others = askAtOnce(threads, () -> buckets.recall("bucket"));
+            List<Future<Bucket>> others = askAtOnce(threads, () -> buckets.getCached("bucket"));
             first.cancel(true);
             for (Future<Bucket> other : others) {
                 assertThatThrownBy(other::get)
@@ -134,15 +134,15 @@ final class BucketCacheTest {
     void thatABucketIsMissingIsNeverRemembered() throws Exception {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < 3; i++) {
-                Future<Bucket> asked = threads.submit(() -> buckets.recall("bucket"));
+                Future<Bucket> asked = threads.submit(() -> buckets.getCached("bucket"));
                 questions.take().release();
                 assertMissing(asked);
             }
-            Future<Bucket> asked = threads.submit(() -> buckets.recall("bucket"));
+            Future<Bucket> asked = threads.submit(() -> buckets.getCached("bucket"));
             Bucket bucket = createBucket();
             questions.take().release();
             assertThat(asked.get()).isEqualTo(bucket);
-            assertThat(buckets.recall("bucket")).isEqualTo(bucket);
+            assertThat(buckets.getCached("bucket")).isEqualTo(bucket);
             assertThat(questions.size()).isZero();
         }
     }

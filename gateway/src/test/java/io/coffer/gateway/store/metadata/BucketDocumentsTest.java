@@ -163,23 +163,23 @@ final class BucketDocumentsTest {
     @Test
     void anAnswerThatAChangeHasOvertakenDoesNotHideTheChange() throws RequestException {
         BucketCache buckets = new BucketCache(metadata, () -> Instant.ofEpochMilli(nowMillis));
-        buckets.find("b");
+        buckets.fetch("b");
         Interceptor overtaking = (call, proceed) -> {
             CompletableFuture<Reply> outdated = proceed.get();
             store("one");
-            buckets.learn(bucket);
+            buckets.put(bucket);
             return outdated;
         };
         group.intercept(overtaking.times(1));
-        buckets.find("b");
-        assertThat(buckets.recall("b").settings().documents()).containsKey(DocumentKind.CORS);
+        buckets.fetch("b");
+        assertThat(buckets.getCached("b").settings().documents()).containsKey(DocumentKind.CORS);
         assertThat(group.calls()).as("it did not ask again").hasSize(2);
         nowMillis += BucketCache.MAX_AGE_MILLIS;
         group.tell(new BucketCommand.BeginBucketDeletion(bucket.id()));
         group.tell(new BucketCommand.FinishBucketDeletion(bucket.id()));
         group.given().bucket("b", OWNER);
-        assertThat(buckets.recall("b").id()).isEqualTo(new BucketId(2));
-        assertThat(buckets.recall("b").id())
+        assertThat(buckets.getCached("b").id()).isEqualTo(new BucketId(2));
+        assertThat(buckets.getCached("b").id())
                 .as("a bucket of the same name made anew")
                 .isEqualTo(new BucketId(2));
     }

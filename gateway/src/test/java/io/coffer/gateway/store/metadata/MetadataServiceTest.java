@@ -55,21 +55,21 @@ class MetadataServiceTest {
     @Test
     void aCommandThatFoundNoLeaderIsRepeatedUnderTheSameRequestId() throws Exception {
         client.intercept(Interceptor.unavailable().times(2));
-        service.tell(new ClusterCommand.DeleteToken("k"));
+        service.submit(new ClusterCommand.DeleteToken("k"));
         assertThat(requests()).hasSize(3).containsOnly(requests().getFirst());
     }
 
     @Test
     void twoCommandsHaveTwoRequestIds() throws Exception {
-        service.tell(new ClusterCommand.DeleteToken("k"));
-        service.tell(new ClusterCommand.DeleteToken("k"));
+        service.submit(new ClusterCommand.DeleteToken("k"));
+        service.submit(new ClusterCommand.DeleteToken("k"));
         assertThat(requests()).doesNotHaveDuplicates();
     }
 
     @Test
     void withoutALeaderTheAnswerIs503InsideTheDeadline() {
         client.intercept(Interceptor.failing(new MetadataUnavailableException("no leader", null)));
-        assertThatThrownBy(() -> hasty.tell(new ClusterCommand.DeleteToken("k")))
+        assertThatThrownBy(() -> hasty.submit(new ClusterCommand.DeleteToken("k")))
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SERVICE_UNAVAILABLE));
     }
@@ -77,22 +77,22 @@ class MetadataServiceTest {
     @Test
     void aRequestThatWaitedInVainWaitsBrieflyUntilItIsAnswered() {
         Duration deadline = Duration.ofSeconds(10);
-        RequestPatience.during(() -> {
+        RequestDeadline.during(() -> {
             client.intercept(Interceptor.unavailable());
-            assertThatThrownBy(() -> hasty.tell(new ClusterCommand.DeleteToken("k")))
+            assertThatThrownBy(() -> hasty.submit(new ClusterCommand.DeleteToken("k")))
                     .isInstanceOf(RequestException.class);
-            assertThat(RequestPatience.of(deadline)).hasSeconds(1);
+            assertThat(RequestDeadline.of(deadline)).hasSeconds(1);
 
             client.intercept(Interceptor.NONE);
-            assertThatNoException().isThrownBy(() -> service.tell(new ClusterCommand.DeleteToken("k")));
-            assertThat(RequestPatience.of(deadline)).isEqualTo(deadline);
+            assertThatNoException().isThrownBy(() -> service.submit(new ClusterCommand.DeleteToken("k")));
+            assertThat(RequestDeadline.of(deadline)).isEqualTo(deadline);
         });
     }
 
     @Test
     void overloadIsAnswered503SlowDownLongBeforeTheDeadline() {
         client.intercept(Interceptor.failing(MetadataUnavailableException.overloaded("too many")));
-        assertThatThrownBy(() -> service.tell(new ClusterCommand.DeleteToken("k")))
+        assertThatThrownBy(() -> service.submit(new ClusterCommand.DeleteToken("k")))
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
         assertThat(requests()).hasSize(4).containsOnly(requests().getFirst());
@@ -108,7 +108,7 @@ class MetadataServiceTest {
 
     private RequestError fullDisk() {
         try {
-            service.tell(new ClusterCommand.DeleteToken("k"));
+            service.submit(new ClusterCommand.DeleteToken("k"));
             throw new AssertionError("it was done");
         } catch (RefusedException e) {
             RequestException told = Refusals.toS3(e);
@@ -124,13 +124,13 @@ class MetadataServiceTest {
     void aBucketGroupIsGivenTimeToReachTheClustersVersion() throws Exception {
         client.intercept(Interceptor.failing(new RefusedException(Refusal.VERSION_TOO_LOW))
                 .times(3));
-        assertThatThrownBy(() -> service.tell(new ClusterCommand.RaiseClusterVersion(2)))
+        assertThatThrownBy(() -> service.submit(new ClusterCommand.RaiseClusterVersion(2)))
                 .isInstanceOf(RefusedException.class);
         assertThat(service.repeats())
                 .as("of the system group, whose refusal is for the operator")
                 .isZero();
 
-        service.tell(new GroupId(1), new RaiseGroupVersion(2));
+        service.submit(new GroupId(1), new RaiseGroupVersion(2));
         assertThat(service.repeats()).isEqualTo(2);
     }
 
@@ -138,26 +138,26 @@ class MetadataServiceTest {
     void overloadThatPassesIsNotSeen() throws Exception {
         client.intercept(Interceptor.failing(MetadataUnavailableException.overloaded("too many"))
                 .times(2));
-        service.tell(new ClusterCommand.DeleteToken("k"));
+        service.submit(new ClusterCommand.DeleteToken("k"));
         assertThat(requests()).hasSize(3);
     }
 
     @Test
     void aMissingLeaderIsWaitedForLongerThanAnOverloadedOne() throws Exception {
         client.intercept(Interceptor.unavailable().times(5));
-        service.tell(new ClusterCommand.DeleteToken("k"));
+        service.submit(new ClusterCommand.DeleteToken("k"));
         assertThat(requests()).hasSize(6);
     }
 
     @Test
     void aCallThatNeverReturnsIsGivenUpAtTheDeadline() {
         client.intercept(Interceptor.silent());
-        assertThatThrownBy(() -> hasty.ask(new AccountQuery.ListAccounts())).isInstanceOf(RequestException.class);
+        assertThatThrownBy(() -> hasty.query(new AccountQuery.ListAccounts())).isInstanceOf(RequestException.class);
     }
 
     @Test
     void aRefusalIsNotRepeated() {
-        assertThatThrownBy(() -> service.tell(new AccountCommand.DeleteAccessKey("unknown")))
+        assertThatThrownBy(() -> service.submit(new AccountCommand.DeleteAccessKey("unknown")))
                 .isInstanceOf(RefusedException.class);
         assertThat(requests()).hasSize(1);
     }
@@ -167,10 +167,10 @@ class MetadataServiceTest {
     void aRepeatThatIsRefusedBeforeTheRulesLeavesTheFirstAttemptInDoubt(Refusal refusal, RequestError told) {
         Interceptor refusing = Interceptor.failing(new RefusedException(refusal));
         client.intercept(refusing);
-        assertThatThrownBy(() -> service.tell(new ClusterCommand.DeleteToken("k")))
+        assertThatThrownBy(() -> service.submit(new ClusterCommand.DeleteToken("k")))
                 .isInstanceOf(RefusedException.class);
         client.intercept(Interceptor.unavailable().times(1).andThen(refusing));
-        assertThatThrownBy(() -> service.tell(new ClusterCommand.DeleteToken("k")))
+        assertThatThrownBy(() -> service.submit(new ClusterCommand.DeleteToken("k")))
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(told));
     }
@@ -192,7 +192,7 @@ class MetadataServiceTest {
                     .isEqualTo(new GroupId((Integer) expected.get(1)));
         }
         client.given().bucket(bucket);
-        service.ask(bucket, "n", GetUsage::new);
+        service.query(bucket, "n", GetUsage::new);
         assertThat(groups()).containsExactly(new GroupId(2));
     }
 
@@ -200,7 +200,7 @@ class MetadataServiceTest {
     void aPartitionThatMovedIsFollowed() throws Exception {
         Bucket stale = bucket(1, partition(1, "", "", 1, 1));
         client.given().bucket(bucket(1, partition(1, "", "", 5, 2)));
-        service.tell(
+        service.submit(
                 stale,
                 "k",
                 ref -> new UploadCommand.CreateUpload(
@@ -219,7 +219,7 @@ class MetadataServiceTest {
     void aBucketThatWasDeletedAndMadeAgainIsNotFollowed() {
         Bucket stale = bucket(1, partition(1, "", "", 1, 1));
         client.given().bucket(bucket(2, partition(9, "", "", 1, 1)));
-        assertThatThrownBy(() -> service.ask(stale, "k", GetUsage::new))
+        assertThatThrownBy(() -> service.query(stale, "k", GetUsage::new))
                 .isInstanceOfSatisfying(
                         RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.NO_SUCH_BUCKET));
     }

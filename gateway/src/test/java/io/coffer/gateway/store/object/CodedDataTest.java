@@ -371,7 +371,7 @@ class CodedDataTest extends ObjectDataFixture {
         store.faults.clear();
         time.advance(Duration.ofMinutes(1));
         group.given().bucket(bucket());
-        metadata.tell(
+        metadata.submit(
                 bucket(),
                 "k",
                 partition -> new ObjectCommand.PutObject(
@@ -389,7 +389,7 @@ class CodedDataTest extends ObjectDataFixture {
     }
 
     private ObjectReply lookUp(int length) throws Exception {
-        return metadata.ask(
+        return metadata.query(
                 bucket(),
                 "k",
                 partition ->

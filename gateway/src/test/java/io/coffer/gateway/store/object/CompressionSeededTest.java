@@ -125,7 +125,7 @@ class CompressionSeededTest extends CompressionFixture {
     }
 
     private void commit(String key, Payload payload, byte[] bytes) throws Exception {
-        metadata.tell(
+        metadata.submit(
                 bucket,
                 key,
                 at -> new ObjectCommand.PutObject(
@@ -167,7 +167,7 @@ class CompressionSeededTest extends CompressionFixture {
         byte[] before = model.getOrDefault(key, new byte[0]);
         byte[] more = content();
         Payload payload = store(more);
-        metadata.tell(
+        metadata.submit(
                 bucket,
                 key,
                 at -> new ObjectCommand.AppendObject(
@@ -194,7 +194,7 @@ class CompressionSeededTest extends CompressionFixture {
             sources.add(new ComposeSource(source, VersionSelector.LATEST, ""));
             all = joined(all, model.get(source));
         }
-        metadata.tell(
+        metadata.submit(
                 bucket,
                 key,
                 at -> new ObjectCommand.ComposeObject(
@@ -211,7 +211,7 @@ class CompressionSeededTest extends CompressionFixture {
     private void rename(String key) throws Exception {
         String source = any();
         if (!source.equals(key)) {
-            metadata.tell(
+            metadata.submit(
                     bucket,
                     key,
                     at -> new ObjectCommand.RenameObject(
@@ -255,7 +255,7 @@ class CompressionSeededTest extends CompressionFixture {
 
     private ObjectReply lookUp(String key, int offset, int length) throws Exception {
         Window window = new Window.Range(offset, length);
-        return metadata.ask(bucket, key, at -> new ObjectQuery.GetObject(at, key, VersionSelector.LATEST, window));
+        return metadata.query(bucket, key, at -> new ObjectQuery.GetObject(at, key, VersionSelector.LATEST, window));
     }
 
     private void check(String key) throws Exception {

@@ -188,7 +188,7 @@ final class SmallPutCrashTest {
 
         void put(byte[] bytes) throws Exception {
             try (StoredBody stored = writer.write(bucket, KEY, body(bytes), piece -> {})) {
-                stored.commit(() -> metadata.tell(
+                stored.commit(() -> metadata.submit(
                         GroupId.ONLY_BUCKETS,
                         new ObjectCommand.PutObject(
                                 partition,

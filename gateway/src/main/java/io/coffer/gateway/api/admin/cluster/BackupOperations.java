@@ -175,6 +175,6 @@ final class BackupOperations {
     }
 
     private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.ask(new ClusterQuery.GetClusterMap()).map();
+        return metadata.query(new ClusterQuery.GetClusterMap()).map();
     }
 }

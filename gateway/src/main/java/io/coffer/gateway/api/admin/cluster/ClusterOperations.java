@@ -61,11 +61,11 @@ final class ClusterOperations {
 
     /** What is on it moves to others; it takes no new volumes. */
     void drainNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        metadata.tell(new NodeCommand.SetNodeDraining(node(request).id(), true));
+        metadata.submit(new NodeCommand.SetNodeDraining(node(request).id(), true));
     }
 
     void undrainNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        metadata.tell(new NodeCommand.SetNodeDraining(node(request).id(), false));
+        metadata.submit(new NodeCommand.SetNodeDraining(node(request).id(), false));
     }
 
     /** Ends the wait for a dataserver that is down: its volumes get other members now. It is up again with its next heartbeat. */
@@ -80,12 +80,12 @@ final class ClusterOperations {
                     "NodeIsUp",
                     node.label() + " is up: drain it instead, or try again in a few seconds if it has just died");
         }
-        metadata.tell(new NodeCommand.SetNodeState(node.id(), Node.State.LOST));
+        metadata.submit(new NodeCommand.SetNodeState(node.id(), Node.State.LOST));
     }
 
     /** Of a node that nothing is on any more. */
     void removeNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        metadata.tell(new NodeCommand.RemoveNode(node(request).id()));
+        metadata.submit(new NodeCommand.RemoveNode(node(request).id()));
     }
 
     private Node node(AdminRequest request) throws AdminException, RefusedException, RequestException {
@@ -118,7 +118,7 @@ final class ClusterOperations {
             if (!group.members().contains(added)) {
                 List<NodeId> members = new ArrayList<>(group.members());
                 members.add(added);
-                metadata.tell(new NodeCommand.SetGroup(new MetadataGroup(group.id(), members)));
+                metadata.submit(new NodeCommand.SetGroup(new MetadataGroup(group.id(), members)));
             }
         }
     }
@@ -155,7 +155,7 @@ final class ClusterOperations {
             if (group.members().contains(removed)) {
                 List<NodeId> members = new ArrayList<>(group.members());
                 members.remove(removed);
-                metadata.tell(new NodeCommand.SetGroup(new MetadataGroup(group.id(), members)));
+                metadata.submit(new NodeCommand.SetGroup(new MetadataGroup(group.id(), members)));
             }
         }
     }
@@ -187,7 +187,7 @@ final class ClusterOperations {
 
     ClusterJson.Status status(AdminRequest request) throws RefusedException, RequestException {
         ClusterMap map = map();
-        ClusterIdReply identity = metadata.ask(new ClusterQuery.GetClusterId());
+        ClusterIdReply identity = metadata.query(new ClusterQuery.GetClusterId());
         ClusterId cluster = identity.cluster();
         List<Disk> now = disks.now(map);
         String notReady = parts.readiness().get().orElse("");
@@ -256,6 +256,6 @@ final class ClusterOperations {
     }
 
     private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.ask(new ClusterQuery.GetClusterMap()).map();
+        return metadata.query(new ClusterQuery.GetClusterMap()).map();
     }
 }

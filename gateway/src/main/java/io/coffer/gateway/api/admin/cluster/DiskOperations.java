@@ -151,7 +151,7 @@ final class DiskOperations {
                 Disk given =
                         new Disk(disk.id(), disk.node(), "", Disk.State.FAILED, disk.totalBytes(), disk.freeBytes());
                 // At sequence 0 it has nothing that anybody relies on, should it come back.
-                metadata.tell(new NodeCommand.RegisterDisk(given, 0));
+                metadata.submit(new NodeCommand.RegisterDisk(given, 0));
             }
         }
     }
@@ -175,13 +175,13 @@ final class DiskOperations {
                             + UpgradeOperations.FINISH_WITHOUT_AWAY + ", then start the new dataserver again");
         }
         NodeId node = ClusterOperations.node(map, named).id();
-        metadata.tell(new NodeCommand.ReassignDisk(disk, node));
+        metadata.submit(new NodeCommand.ReassignDisk(disk, node));
     }
 
     /** Of a disk that is lost for good and that no volume uses any more. */
     void remove(AdminRequest request) throws AdminException, RefusedException, RequestException {
         DiskId id = disk(map(), request).id();
-        metadata.tell(new NodeCommand.RemoveDisk(id));
+        metadata.submit(new NodeCommand.RemoveDisk(id));
     }
 
     private static Disk disk(ClusterMap map, AdminRequest request) throws AdminException {
@@ -193,6 +193,6 @@ final class DiskOperations {
     }
 
     private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.ask(new ClusterQuery.GetClusterMap()).map();
+        return metadata.query(new ClusterQuery.GetClusterMap()).map();
     }
 }

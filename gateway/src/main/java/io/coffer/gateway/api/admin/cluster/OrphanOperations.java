@@ -54,7 +54,7 @@ final class OrphanOperations {
 
     private Kept kept() throws RefusedException, RequestException {
         try {
-            DocumentReply document = metadata.ask(new ClusterQuery.GetDocument(HeldOrphans.NAME));
+            DocumentReply document = metadata.query(new ClusterQuery.GetDocument(HeldOrphans.NAME));
             return new Kept(document.revision(), HeldOrphans.decode(document.value()));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
@@ -69,7 +69,7 @@ final class OrphanOperations {
     }
 
     Page<ListedOrphans> list(AdminRequest request) throws RefusedException, RequestException {
-        ClusterMap map = metadata.ask(new ClusterQuery.GetClusterMap()).map();
+        ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
         return Page.all(held().items().stream()
                 .map(item -> ListedOrphans.of(map, item))
                 .sorted(Comparator.comparing(ListedOrphans::node).thenComparing(ListedOrphans::path))
@@ -92,7 +92,7 @@ final class OrphanOperations {
                     "OlderThanMetadata",
                     "these chunks are older than the metadata, which can't know of them: see docs/operate/recover.md");
         }
-        metadata.tell(new ClusterCommand.SetDocument(
+        metadata.submit(new ClusterCommand.SetDocument(
                 HeldOrphans.NAME,
                 kept.revision(),
                 kept.held().allow(items.getFirst().disk()).encode()));

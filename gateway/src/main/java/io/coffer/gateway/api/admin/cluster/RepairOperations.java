@@ -38,7 +38,7 @@ final class RepairOperations {
     }
 
     RepairJson status(AdminRequest request) throws RefusedException, RequestException {
-        ClusterMap map = metadata.ask(new ClusterQuery.GetClusterMap()).map();
+        ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
         return RepairJson.of(
                 map,
                 outlook(parts, map, standIns(metadata, map, metadata.silent(map.bucketGroups()))),
@@ -91,7 +91,7 @@ final class RepairOperations {
                 try {
                     standIns = silent.contains(group)
                             ? standIns.plusSilentGroup()
-                            : standIns.plus(metadata.ask(group, new ListStandIns(null, 0)));
+                            : standIns.plus(metadata.query(group, new ListStandIns(null, 0)));
                 } catch (RequestException e) {
                     standIns = standIns.plusSilentGroup();
                 }

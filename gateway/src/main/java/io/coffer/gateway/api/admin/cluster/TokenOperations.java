@@ -54,7 +54,7 @@ final class TokenOperations {
                         "OneProcess",
                         "this store is one process and has no certificate authority: nothing can join"));
         Invitation invitation = Invitation.make(issuer, random);
-        metadata.tell(new ClusterCommand.CreateToken(
+        metadata.submit(new ClusterCommand.CreateToken(
                 invitation.id(), role, ByteBuffer.wrap(invitation.secretHash()), expires.toEpochMilli()));
         return new ClusterJson.CreatedToken(
                 invitation.text(), invitation.id(), ClusterJson.roleName(role), Times.text(expires.toEpochMilli()));
@@ -74,11 +74,11 @@ final class TokenOperations {
             throw new AdminException(
                     404, "NoSuchToken", "there is no such token; its id is what comes before the first dot");
         }
-        metadata.tell(new ClusterCommand.DeleteToken(id));
+        metadata.submit(new ClusterCommand.DeleteToken(id));
     }
 
     private List<JoinToken> tokens() throws RefusedException, RequestException {
-        return metadata.ask(new ClusterQuery.ListTokens()).tokens();
+        return metadata.query(new ClusterQuery.ListTokens()).tokens();
     }
 
     private static Node.Role role(String named) throws AdminException {

@@ -77,7 +77,7 @@ final class UpgradeOperations {
     }
 
     private UpgradeStatus status() throws RefusedException, RequestException {
-        return status(map(), metadata.ask(new ClusterQuery.GetClusterId()));
+        return status(map(), metadata.query(new ClusterQuery.GetClusterId()));
     }
 
     private static UpgradeStatus status(ClusterMap map, ClusterIdReply cluster) {
@@ -110,7 +110,7 @@ final class UpgradeOperations {
     UpgradeStatus finish(AdminRequest request) throws AdminException, RefusedException, RequestException {
         boolean ignoreAway = request.flag("ignoreAway");
         ClusterMap map = map();
-        ClusterIdReply cluster = metadata.ask(new ClusterQuery.GetClusterId());
+        ClusterIdReply cluster = metadata.query(new ClusterQuery.GetClusterId());
         UpgradeStatus before = status(map, cluster);
         if (before.finished()) {
             return before;
@@ -127,7 +127,7 @@ final class UpgradeOperations {
                     "the cluster stays at version " + before.version() + ": " + String.join(", ", obstacles) + remedy);
         }
         // The leader looks once more: only it knows who was heard until now.
-        metadata.tell(new ClusterCommand.RaiseClusterVersion(before.newest()));
+        metadata.submit(new ClusterCommand.RaiseClusterVersion(before.newest()));
         return status();
     }
 
@@ -179,6 +179,6 @@ final class UpgradeOperations {
     }
 
     private ClusterMap map() throws RefusedException, RequestException {
-        return metadata.ask(new ClusterQuery.GetClusterMap()).map();
+        return metadata.query(new ClusterQuery.GetClusterMap()).map();
     }
 }

@@ -18,7 +18,7 @@ import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.NamedBuckets;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Peer;
@@ -43,12 +43,12 @@ final class Callers {
     private static final String READ = "s3:GetObject";
 
     private final AdminParts parts;
-    private final Reach reach;
+    private final AdminScopeCheck reach;
     private final NamedBuckets buckets;
     private final AccessCheck access;
     private final FolderAccess folders;
 
-    Callers(AdminParts parts, Reach reach) {
+    Callers(AdminParts parts, AdminScopeCheck reach) {
         this.parts = parts;
         this.reach = reach;
         this.buckets = new NamedBuckets(parts, reach);

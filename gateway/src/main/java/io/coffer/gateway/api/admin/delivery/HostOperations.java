@@ -13,7 +13,7 @@ import io.coffer.gateway.core.host.HostNames;
 import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
-import io.coffer.gateway.feature.delivery.Openness;
+import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.PublicAddresses;
 import io.coffer.gateway.feature.delivery.PurgeOrders;
 import io.coffer.gateway.feature.delivery.link.LinkPath;
@@ -85,7 +85,7 @@ final class HostOperations {
 
     private Delivery describe(Bucket bucket, Switches switches) throws RequestException {
         Choices.DeliveryPolicy policy = switches.get(Switch.DELIVERY_POLICY);
-        Openness.State state = parts.delivery().openness().of(bucket, switches);
+        DeliveryAccess.State state = parts.delivery().openness().of(bucket, switches);
         return new Delivery(
                 bucket.name(),
                 Switch.DELIVERY_POLICY.print(policy),
@@ -128,7 +128,7 @@ final class HostOperations {
         return domain != null && domain.bucketId().equals(bucket.id()) ? asked : given;
     }
 
-    Openness.State stateOf(Callers.Call call) throws RequestException {
+    DeliveryAccess.State stateOf(Callers.Call call) throws RequestException {
         return parts.delivery().openness().of(call.bucket(), call.switches());
     }
 

@@ -12,7 +12,7 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.IpRange;
 import io.coffer.gateway.core.switches.Choices;
-import io.coffer.gateway.feature.delivery.Openness;
+import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.link.LinkPath;
 import io.coffer.gateway.feature.delivery.link.ListedLink;
 import io.coffer.gateway.feature.delivery.link.Pass;
@@ -191,7 +191,7 @@ final class LinkOperations {
 
     /** Refuses a link that would not work, or would only seem to guard something. Returns whether the bucket is public. */
     private boolean requireOpen(Callers.Call call, boolean guarded) throws AdminException, RequestException {
-        Openness.State state = hosts.stateOf(call);
+        DeliveryAccess.State state = hosts.stateOf(call);
         if (state.policy() == Choices.DeliveryPolicy.OFF) {
             throw new AdminException(409, "DeliveryOff", state.why());
         }

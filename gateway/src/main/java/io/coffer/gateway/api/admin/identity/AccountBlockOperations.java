@@ -7,7 +7,7 @@ import io.coffer.gateway.access.auth.AccountBlocks;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.PublicAccessBlockConfiguration;
@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 final class AccountBlockOperations {
     private static final PublicAccessBlock NOTHING = new PublicAccessBlock(false, false, false, false);
 
-    private final Reach reach;
+    private final AdminScopeCheck reach;
     private final AccountBlocks blocks;
     private final AccountDocuments ofOperators;
 
-    AccountBlockOperations(Reach reach, AdminParts parts) {
+    AccountBlockOperations(AdminScopeCheck reach, AdminParts parts) {
         this.reach = reach;
         this.blocks = new AccountBlocks(parts.metadata(), parts.clock());
         this.ofOperators = new AccountDocuments(parts.metadata(), "account-operator-block/");

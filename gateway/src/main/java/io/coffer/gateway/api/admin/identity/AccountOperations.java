@@ -21,7 +21,7 @@ import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Page;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Suspensions;
 import io.coffer.gateway.core.error.RequestException;
@@ -49,9 +49,9 @@ final class AccountOperations {
     private final AccountKeys accounts;
     private final Identities identities;
     private final Suspensions suspensions;
-    private final Reach reach;
+    private final AdminScopeCheck reach;
 
-    AccountOperations(AdminParts parts, Reach reach) {
+    AccountOperations(AdminParts parts, AdminScopeCheck reach) {
         this.metadata = parts.metadata();
         this.accounts = parts.accounts();
         this.identities = parts.identities();
@@ -185,7 +185,7 @@ final class AccountOperations {
 
     /** Names the buckets that stand in the way. */
     private void requireNoBuckets(Account account) throws AdminException, RefusedException, RequestException {
-        BucketsReply owned = metadata.ask(new BucketQuery.ListBuckets(account.id(), "", "", "", MAX_NAMED_BUCKETS));
+        BucketsReply owned = metadata.query(new BucketQuery.ListBuckets(account.id(), "", "", "", MAX_NAMED_BUCKETS));
         if (!owned.buckets().isEmpty()) {
             String names = owned.buckets().stream().map(Bucket::qualifiedName).collect(Collectors.joining(", "));
             throw AdminException.ownsBuckets(owned.truncated() ? names + " and more" : names);

@@ -6,7 +6,7 @@ import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.OwnershipControls;
 import java.util.Optional;
@@ -18,10 +18,10 @@ final class AccountOwnershipOperations {
     /** What the gateways' configuration says. */
     private static final String DEFAULT = "default";
 
-    private final Reach reach;
+    private final AdminScopeCheck reach;
     private final NewBuckets newBuckets;
 
-    AccountOwnershipOperations(Reach reach, NewBuckets newBuckets) {
+    AccountOwnershipOperations(AdminScopeCheck reach, NewBuckets newBuckets) {
         this.reach = reach;
         this.newBuckets = newBuckets;
     }

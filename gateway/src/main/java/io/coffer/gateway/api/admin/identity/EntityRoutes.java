@@ -12,7 +12,7 @@ import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.Field;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Route;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,7 +27,7 @@ final class EntityRoutes {
 
     private EntityRoutes() {}
 
-    static List<Route> of(AdminParts parts, Reach reach) {
+    static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
         NamedEntities named = new NamedEntities(parts, reach);
         PolicyOperations policies = new PolicyOperations(parts, named);
         return Stream.of(

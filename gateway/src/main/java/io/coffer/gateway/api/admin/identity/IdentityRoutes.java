@@ -8,7 +8,7 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.Field;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Route;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,7 +20,7 @@ public final class IdentityRoutes {
 
     private IdentityRoutes() {}
 
-    public static List<Route> of(AdminParts parts, Reach reach) {
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
         return Stream.of(
                         rights(new RightsOperations(parts, reach)),
                         tenants(new TenantOperations(parts, reach)),

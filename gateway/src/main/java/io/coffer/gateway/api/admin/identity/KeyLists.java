@@ -12,7 +12,7 @@ import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Page;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestError;
@@ -34,10 +34,10 @@ final class KeyLists {
     private final AccountKeys earlier;
     private final NamedKeys named;
     private final NamedEntities entities;
-    private final Reach reach;
+    private final AdminScopeCheck reach;
     private final InstantSource clock;
 
-    KeyLists(AdminParts parts, Reach reach) {
+    KeyLists(AdminParts parts, AdminScopeCheck reach) {
         this.identities = parts.identities();
         this.earlier = parts.accounts();
         this.named = new NamedKeys(parts, reach);
@@ -132,7 +132,7 @@ final class KeyLists {
                             request, after, (account, within, limit) -> stored(account.id(), owner, within, limit));
             return visible(request, page.items(), page.next());
         }
-        Account account = reach.account(request, accountName.isEmpty() ? Reach.OWN_ACCOUNT : accountName);
+        Account account = reach.account(request, accountName.isEmpty() ? AdminScopeCheck.OWN_ACCOUNT : accountName);
         String user = accountName.isEmpty()
                         && userName.isEmpty()
                         && request.caller().identity().principal() instanceof Principal.User self

@@ -8,7 +8,7 @@ import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.Duration;
@@ -25,10 +25,10 @@ final class KeyOperations {
     private final AccountKeys earlier;
     private final NamedKeys named;
     private final NamedEntities entities;
-    private final Reach reach;
+    private final AdminScopeCheck reach;
     private final InstantSource clock;
 
-    KeyOperations(AdminParts parts, Reach reach) {
+    KeyOperations(AdminParts parts, AdminScopeCheck reach) {
         this.keys = parts.identities().keys();
         this.earlier = parts.accounts();
         this.named = new NamedKeys(parts, reach);

@@ -12,7 +12,7 @@ import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.Principal;
 import java.util.List;
@@ -24,9 +24,9 @@ import java.util.Optional;
  */
 final class NamedEntities {
     private final Entities entities;
-    private final Reach reach;
+    private final AdminScopeCheck reach;
 
-    NamedEntities(AdminParts parts, Reach reach) {
+    NamedEntities(AdminParts parts, AdminScopeCheck reach) {
         this.entities = parts.identities().entities();
         this.reach = reach;
     }

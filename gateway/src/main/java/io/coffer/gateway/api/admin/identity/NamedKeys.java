@@ -12,7 +12,7 @@ import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -31,9 +31,9 @@ final class NamedKeys {
     private final MetadataService metadata;
     private final Identities identities;
     private final NamedEntities named;
-    private final Reach reach;
+    private final AdminScopeCheck reach;
 
-    NamedKeys(AdminParts parts, Reach reach) {
+    NamedKeys(AdminParts parts, AdminScopeCheck reach) {
         this.metadata = parts.metadata();
         this.identities = parts.identities();
         this.named = new NamedEntities(parts, reach);
@@ -63,7 +63,7 @@ final class NamedKeys {
     private Optional<AccessKeys.Listed> ofEarlierRelease(String accessKey) throws RefusedException, RequestException {
         try {
             return Optional.of(new AccessKeys.Listed(
-                    metadata.ask(new AccountQuery.GetAccessKey(accessKey)).key(), null));
+                    metadata.query(new AccountQuery.GetAccessKey(accessKey)).key(), null));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_ACCESS_KEY) {
                 return Optional.empty();

@@ -16,7 +16,7 @@ import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -48,10 +48,10 @@ final class RightsOperations {
     private final ResourceFacts resources;
     private final NamedKeys keys;
     private final NamedEntities named;
-    private final Reach reach;
+    private final AdminScopeCheck reach;
     private final InstantSource clock;
 
-    RightsOperations(AdminParts parts, Reach reach) {
+    RightsOperations(AdminParts parts, AdminScopeCheck reach) {
         this.metadata = parts.metadata();
         this.identities = parts.identities();
         this.resources = parts.resources();
@@ -212,7 +212,7 @@ final class RightsOperations {
                     "",
                     caller.account().tenant());
         }
-        Account account = reach.account(request, accountName.isEmpty() ? Reach.OWN_ACCOUNT : accountName);
+        Account account = reach.account(request, accountName.isEmpty() ? AdminScopeCheck.OWN_ACCOUNT : accountName);
         String action = request.route().access().action();
         if (!roleName.isEmpty()) {
             Role role = named.allowed(request, caller, account, Role.class, roleName, action, false);

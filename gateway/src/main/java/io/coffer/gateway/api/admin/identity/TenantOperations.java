@@ -6,7 +6,7 @@ import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Page;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
@@ -15,9 +15,9 @@ import java.util.List;
 /** Tenants in the admin interface. Thread-safe. */
 final class TenantOperations {
     private final Tenants tenants;
-    private final Reach reach;
+    private final AdminScopeCheck reach;
 
-    TenantOperations(AdminParts parts, Reach reach) {
+    TenantOperations(AdminParts parts, AdminScopeCheck reach) {
         this.tenants = parts.identities().tenants();
         this.reach = reach;
     }

@@ -14,7 +14,7 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.NamedBuckets;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.core.error.RequestException;
@@ -29,7 +29,7 @@ public final class ProfileRoutes {
 
     private ProfileRoutes() {}
 
-    public static List<Route> of(AdminParts parts, Reach reach) {
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
         NamedBuckets buckets = new NamedBuckets(parts, reach);
         ProfileChanges changes = parts.profiles();
         return Stream.of(
@@ -59,7 +59,7 @@ public final class ProfileRoutes {
                 .toList();
     }
 
-    private static Holder account(AdminRequest request, Reach reach) throws AdminException, RequestException {
+    private static Holder account(AdminRequest request, AdminScopeCheck reach) throws AdminException, RequestException {
         Account account = reach.account(request);
         if (request.scope() == Scope.ACCOUNT) {
             reach.require(request, account, "*", null);

@@ -3,7 +3,7 @@ package io.coffer.gateway.api.admin.route;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.core.outbound.Outbound;
-import io.coffer.gateway.feature.delivery.Openness;
+import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.PublicAddresses;
 import io.coffer.gateway.feature.delivery.StoredObjects;
 import io.coffer.gateway.store.metadata.BucketDocuments;
@@ -12,7 +12,7 @@ import io.coffer.gateway.store.object.BucketChanges;
 /** What the routes for delivery hosts stand on, beside the other {@link AdminParts}. */
 public record DeliveryParts(
         StoredObjects objects,
-        Openness openness,
+        DeliveryAccess openness,
         PublicAddresses addresses,
         BucketChanges changes,
         BucketDocuments documents,

@@ -14,9 +14,9 @@ import io.coffer.gateway.store.metadata.MetadataService;
 public final class NamedBuckets {
     private final MetadataService metadata;
     private final ResourceFacts resources;
-    private final Reach reach;
+    private final AdminScopeCheck reach;
 
-    public NamedBuckets(AdminParts parts, Reach reach) {
+    public NamedBuckets(AdminParts parts, AdminScopeCheck reach) {
         this.metadata = parts.metadata();
         this.resources = parts.resources();
         this.reach = reach;

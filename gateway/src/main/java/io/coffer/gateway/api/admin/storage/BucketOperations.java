@@ -13,7 +13,7 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.NamedBuckets;
 import io.coffer.gateway.api.admin.route.Page;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Suspensions;
 import io.coffer.gateway.core.error.RequestError;
@@ -22,7 +22,7 @@ import io.coffer.gateway.core.header.BucketNames;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
-import io.coffer.gateway.store.object.BucketLifecycle;
+import io.coffer.gateway.store.object.BucketCreation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,21 +32,21 @@ import org.jspecify.annotations.Nullable;
 /** Buckets and their usage in the admin interface. Thread-safe. */
 final class BucketOperations {
     private final MetadataService metadata;
-    private final Reach reach;
+    private final AdminScopeCheck reach;
     private final NamedBuckets named;
     private final Suspensions suspensions;
-    private final BucketLifecycle buckets;
+    private final BucketCreation buckets;
     private final Protections protections;
     private final ProfileChanges profiles;
 
-    BucketOperations(AdminParts parts, Reach reach) {
+    BucketOperations(AdminParts parts, AdminScopeCheck reach) {
         this.metadata = parts.metadata();
         this.reach = reach;
         this.named = new NamedBuckets(parts, reach);
         this.suspensions = new Suspensions(parts);
         this.profiles = parts.profiles();
         this.protections = parts.protections();
-        this.buckets = new BucketLifecycle(parts.metadata());
+        this.buckets = new BucketCreation(parts.metadata());
     }
 
     Page<BucketJson.ListedBucket> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
@@ -93,14 +93,14 @@ final class BucketOperations {
             profiles.show(new Holder.OfBucket(bucket)).switches().require(Switch.FORCE_DELETE);
         }
         buckets.purge(bucket);
-        return metadata.ask(new BucketQuery.ListPurges()).purges().stream()
+        return metadata.query(new BucketQuery.ListPurges()).purges().stream()
                 .filter(purge -> purge.bucket().id().equals(bucket.id()))
                 .findFirst()
                 .map(BucketJson.ListedPurge::of);
     }
 
     Page<BucketJson.ListedPurge> purges(AdminRequest request) throws RefusedException, RequestException {
-        List<Purge> purges = metadata.ask(new BucketQuery.ListPurges()).purges();
+        List<Purge> purges = metadata.query(new BucketQuery.ListPurges()).purges();
         Map<AccountId, String> owners =
                 reach.names(request, purges.stream().map(purge -> purge.bucket().owner()));
         return Page.all(purges.stream()
@@ -141,7 +141,7 @@ final class BucketOperations {
 
     private Page<Bucket> buckets(@Nullable AccountId owner, String prefix, String after, int limit)
             throws RefusedException, RequestException {
-        BucketsReply page = metadata.ask(new BucketQuery.ListBuckets(owner, prefix, after, "", limit));
+        BucketsReply page = metadata.query(new BucketQuery.ListBuckets(owner, prefix, after, "", limit));
         return Page.of(
                 page.buckets(), page.truncated() ? page.buckets().getLast().qualifiedName() : "");
     }

@@ -11,7 +11,7 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
@@ -37,9 +37,9 @@ final class MasterKeyOperations {
 
     private final KeyStore keys;
     private final KeyRewraps rewraps;
-    private final Reach reach;
+    private final AdminScopeCheck reach;
 
-    MasterKeyOperations(AdminParts parts, Reach reach) {
+    MasterKeyOperations(AdminParts parts, AdminScopeCheck reach) {
         this.keys = parts.keys();
         this.rewraps = parts.rewraps();
         this.reach = reach;

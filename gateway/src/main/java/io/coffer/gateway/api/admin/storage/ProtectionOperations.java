@@ -16,7 +16,7 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 final class ProtectionOperations {
     private final MetadataService metadata;
     private final Protections protections;
-    private final Reach reach;
+    private final AdminScopeCheck reach;
 
-    ProtectionOperations(AdminParts parts, Reach reach) {
+    ProtectionOperations(AdminParts parts, AdminScopeCheck reach) {
         this.metadata = parts.metadata();
         this.protections = parts.protections();
         this.reach = reach;
@@ -85,7 +85,7 @@ final class ProtectionOperations {
             PolicyDefinition.requireSitesExist(map, policy);
         }
         requirePossible(map, policy);
-        metadata.tell(new ProtectionCommand.CreatePolicy(policy));
+        metadata.submit(new ProtectionCommand.CreatePolicy(policy));
         protections.awaitVolumes(name);
         return listed(protections.currentMap(), policy, readDefaults(request));
     }
@@ -113,7 +113,7 @@ final class ProtectionOperations {
         }
         // A built-in policy that nobody has named is not stored, so there is nothing to do.
         if (map.policies().containsKey(name)) {
-            metadata.tell(new ProtectionCommand.DeletePolicy(name));
+            metadata.submit(new ProtectionCommand.DeletePolicy(name));
         }
     }
 
@@ -128,14 +128,14 @@ final class ProtectionOperations {
         ClusterMap map = protections.currentMap();
         ProtectionPolicy policy = find(map, typed);
         requirePossible(map, policy);
-        metadata.tell(new ProtectionCommand.SetDefaultPolicy(account, policy.name()));
+        metadata.submit(new ProtectionCommand.SetDefaultPolicy(account, policy.name()));
         protections.awaitVolumes(policy.name());
     }
 
     void unsetDefault(AdminRequest request) throws AdminException, RefusedException, RequestException {
         AccountId account = account(request, request.parameter("account"));
         if (protections.areOffered()) {
-            metadata.tell(new ProtectionCommand.SetDefaultPolicy(account, ""));
+            metadata.submit(new ProtectionCommand.SetDefaultPolicy(account, ""));
         }
     }
 
@@ -180,7 +180,7 @@ final class ProtectionOperations {
 
     private Defaults readDefaults(AdminRequest request) throws RefusedException, RequestException {
         DefaultPoliciesReply stored = protections.areOffered()
-                ? metadata.ask(new BucketQuery.GetDefaultPolicies())
+                ? metadata.query(new BucketQuery.GetDefaultPolicies())
                 : DefaultPoliciesReply.NONE;
         Map<AccountId, String> names = reach.names(request, stored.accounts().keySet().stream());
         return new Defaults(

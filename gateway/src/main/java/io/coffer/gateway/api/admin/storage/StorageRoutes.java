@@ -7,7 +7,7 @@ import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.Field;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Route;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class StorageRoutes {
     private StorageRoutes() {}
 
-    public static List<Route> of(AdminParts parts, Reach reach) {
+    public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
         return Stream.of(
                         buckets(new BucketOperations(parts, reach)),
                         new WebsiteRoutes(parts, reach).all(),

@@ -10,7 +10,7 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.admin.route.NamedBuckets;
 import io.coffer.gateway.api.admin.route.Page;
-import io.coffer.gateway.api.admin.route.Reach;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.core.error.RequestException;
@@ -26,7 +26,7 @@ final class WebsiteRoutes {
     private final AdminParts parts;
     private final NamedBuckets buckets;
 
-    WebsiteRoutes(AdminParts parts, Reach reach) {
+    WebsiteRoutes(AdminParts parts, AdminScopeCheck reach) {
         this.parts = parts;
         this.buckets = new NamedBuckets(parts, reach);
     }

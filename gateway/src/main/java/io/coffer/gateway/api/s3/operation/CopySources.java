@@ -154,7 +154,7 @@ public final class CopySources {
     private ObjectVersion find(Bucket bucket, CopySource name, VersionSelector asked) throws RequestException {
         ObjectVersion version;
         try {
-            version = metadata.ask(
+            version = metadata.query(
                             bucket,
                             name.key(),
                             partition -> new ObjectQuery.GetObject(partition, name.key(), asked, Window.NONE))

@@ -36,7 +36,7 @@ import io.coffer.gateway.core.xml.OwnershipControls;
 import io.coffer.gateway.core.xml.Tagging;
 import io.coffer.gateway.store.metadata.Protections;
 import io.coffer.gateway.store.object.BucketChanges;
-import io.coffer.gateway.store.object.BucketLifecycle;
+import io.coffer.gateway.store.object.BucketCreation;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
@@ -65,7 +65,7 @@ public final class CreateBucket implements Operation {
     private static final String OWNERSHIP = "x-amz-object-ownership";
 
     private final Buckets existing;
-    private final BucketLifecycle buckets;
+    private final BucketCreation buckets;
     private final BucketChanges changes;
     private final AccessLists lists;
     private final NewBuckets unsaid;
@@ -75,7 +75,7 @@ public final class CreateBucket implements Operation {
     /** @param unsaid what holds where a request doesn't say it */
     public CreateBucket(
             Buckets existing,
-            BucketLifecycle buckets,
+            BucketCreation buckets,
             BucketChanges changes,
             AccessLists lists,
             NewBuckets unsaid,

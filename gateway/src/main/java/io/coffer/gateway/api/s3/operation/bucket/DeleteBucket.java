@@ -10,7 +10,7 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
-import io.coffer.gateway.store.object.BucketLifecycle;
+import io.coffer.gateway.store.object.BucketCreation;
 import java.util.Set;
 
 /** Deletes a bucket that has no versions and no delete markers; uploads in progress are aborted. */
@@ -21,9 +21,9 @@ public final class DeleteBucket implements Operation {
     private static final int NO_CONTENT = 204;
 
     private final Buckets buckets;
-    private final BucketLifecycle lifecycle;
+    private final BucketCreation lifecycle;
 
-    public DeleteBucket(Buckets buckets, BucketLifecycle lifecycle) {
+    public DeleteBucket(Buckets buckets, BucketCreation lifecycle) {
         this.buckets = buckets;
         this.lifecycle = lifecycle;
     }

@@ -11,7 +11,7 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
-import io.coffer.gateway.store.object.BucketLifecycle;
+import io.coffer.gateway.store.object.BucketCreation;
 import java.util.Set;
 
 /**
@@ -30,9 +30,9 @@ public final class ForceDeleteBucket implements Operation {
     private static final int NO_CONTENT = 204;
 
     private final Buckets buckets;
-    private final BucketLifecycle lifecycle;
+    private final BucketCreation lifecycle;
 
-    public ForceDeleteBucket(Buckets buckets, BucketLifecycle lifecycle) {
+    public ForceDeleteBucket(Buckets buckets, BucketCreation lifecycle) {
         this.buckets = buckets;
         this.lifecycle = lifecycle;
     }

@@ -49,7 +49,7 @@ public final class AbortMultipartUpload implements Operation {
         UploadId id = UploadIds.of(request.query());
         Bucket bucket = buckets.of(request);
         try {
-            metadata.tell(bucket, key, partition -> new UploadCommand.AbortUpload(partition, key, id));
+            metadata.submit(bucket, key, partition -> new UploadCommand.AbortUpload(partition, key, id));
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, key, id.toString());
         }

@@ -147,7 +147,7 @@ public final class CompleteMultipartUpload implements Operation {
 
     private Optional<Upload> find(Bucket bucket, String key, UploadId id) throws RequestException {
         try {
-            return Optional.of(metadata.ask(bucket, key, partition -> new UploadQuery.GetUpload(partition, key, id))
+            return Optional.of(metadata.query(bucket, key, partition -> new UploadQuery.GetUpload(partition, key, id))
                     .upload());
         } catch (RefusedException e) {
             return switch (e.refusal()) {
@@ -205,7 +205,7 @@ public final class CompleteMultipartUpload implements Operation {
         checkUndisturbed(assembly);
         CompleteReply reply;
         try {
-            reply = metadata.tell(
+            reply = metadata.submit(
                     assembly.bucket(),
                     key,
                     partition -> new UploadCommand.CompleteUpload(
@@ -260,7 +260,7 @@ public final class CompleteMultipartUpload implements Operation {
         String key = assembly.request().key();
         ObjectVersion current;
         try {
-            current = metadata.ask(
+            current = metadata.query(
                             assembly.bucket(),
                             key,
                             partition -> new ObjectQuery.GetObject(partition, key, VersionSelector.LATEST, Window.NONE))
@@ -286,7 +286,7 @@ public final class CompleteMultipartUpload implements Operation {
     private boolean isThere(Assembly assembly, VersionId version) throws RequestException {
         String key = assembly.request().key();
         try {
-            metadata.ask(
+            metadata.query(
                     assembly.bucket(),
                     key,
                     partition ->
@@ -342,7 +342,7 @@ public final class CompleteMultipartUpload implements Operation {
         int number = named.get().number();
         String key = assembly.request().key();
         try {
-            var found = metadata.ask(
+            var found = metadata.query(
                             assembly.bucket(),
                             key,
                             partition -> new UploadQuery.ListParts(partition, key, assembly.id(), number - 1, 1))

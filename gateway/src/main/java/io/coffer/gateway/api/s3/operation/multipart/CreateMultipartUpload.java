@@ -85,9 +85,9 @@ public final class CreateMultipartUpload implements Operation {
         Bucket bucket = buckets.of(request);
         AccessLists.Written written = lists.ofWrite(request, bucket);
         WriteEncryption chosen = encryption.ofWrite(request, bucket);
-        UploadId upload = UploadId.create(metadata.births().millis(), random.get());
+        UploadId upload = UploadId.create(metadata.idClock().millis(), random.get());
         try {
-            metadata.tell(
+            metadata.submit(
                     bucket,
                     key,
                     partition -> new UploadCommand.CreateUpload(

@@ -93,7 +93,7 @@ public final class ListParts implements Operation {
 
     private PartsPage page(Bucket bucket, String key, UploadId id, int marker, int limit) throws RequestException {
         try {
-            return metadata.ask(bucket, key, partition -> new UploadQuery.ListParts(partition, key, id, marker, limit));
+            return metadata.query(bucket, key, partition -> new UploadQuery.ListParts(partition, key, id, marker, limit));
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, key, id.toString());
         }

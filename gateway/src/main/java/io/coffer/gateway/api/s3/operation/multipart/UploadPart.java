@@ -84,7 +84,7 @@ public final class UploadPart implements Operation {
             request.notes().hasSize(stored.size());
             StoredChecksum checksum = digests.stored(algorithm);
             String etag = chosen.etag(digests);
-            stored.commit(() -> metadata.tell(
+            stored.commit(() -> metadata.submit(
                     bucket,
                     key,
                     partition -> new UploadCommand.PutPart(

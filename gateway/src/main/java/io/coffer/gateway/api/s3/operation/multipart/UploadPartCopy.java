@@ -214,7 +214,7 @@ public final class UploadPartCopy implements Operation {
                 StoredBody stored = copier.take(source, part.offset(), part.length(), target, encrypted, digests)) {
             String etag = etag(part, encrypted, digests);
             StoredChecksum checksum = digests == null || wanted == null ? known : digests.stored(wanted);
-            PartReply reply = stored.commit(() -> metadata.tell(
+            PartReply reply = stored.commit(() -> metadata.submit(
                     bucket,
                     upload.key(),
                     partition -> new UploadCommand.PutPart(

@@ -28,7 +28,7 @@ final class Uploads {
     /** NoSuchUpload. */
     Upload find(Bucket bucket, String key, UploadId id) throws RequestException {
         try {
-            return metadata.ask(bucket, key, partition -> new UploadQuery.GetUpload(partition, key, id))
+            return metadata.query(bucket, key, partition -> new UploadQuery.GetUpload(partition, key, id))
                     .upload();
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, key, id.toString());

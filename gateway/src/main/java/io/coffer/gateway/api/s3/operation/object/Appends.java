@@ -130,7 +130,7 @@ final class Appends {
             // Only Amazon's dialect insists on one algorithm, and only where a client names another.
             boolean strict = form.dialect() == AppendForm.Dialect.AMAZON
                     && expected.algorithm().isPresent();
-            CompleteReply reply = stored.commit(() -> metadata.tell(
+            CompleteReply reply = stored.commit(() -> metadata.submit(
                     bucket,
                     key,
                     partition -> new ObjectCommand.AppendObject(
@@ -180,7 +180,7 @@ final class Appends {
     private Map<String, String> tags(Bucket bucket, String key, CompleteReply made) throws RequestException {
         VersionSelector version = new VersionSelector.Exact(made.version());
         try {
-            return metadata.ask(
+            return metadata.query(
                             bucket, key, partition -> new ObjectQuery.GetObject(partition, key, version, Window.NONE))
                     .version()
                     .attributes()
@@ -237,7 +237,7 @@ final class Appends {
     /** Null if there is no object, or a delete marker. */
     private @Nullable ObjectVersion current(Bucket bucket, String key) throws RequestException {
         try {
-            ObjectVersion current = metadata.ask(
+            ObjectVersion current = metadata.query(
                             bucket,
                             key,
                             partition -> new ObjectQuery.GetObject(partition, key, VersionSelector.LATEST, Window.NONE))

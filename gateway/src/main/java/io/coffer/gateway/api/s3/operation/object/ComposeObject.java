@@ -98,7 +98,7 @@ public final class ComposeObject implements Operation {
             sources.add(source(request, bucket, component));
         }
         try {
-            CompleteReply reply = metadata.tell(
+            CompleteReply reply = metadata.submit(
                     bucket,
                     key,
                     partition -> new ObjectCommand.ComposeObject(

@@ -268,7 +268,7 @@ public final class CopyObject implements Operation {
                         : copier.take(source, 0, size, target, encrypted, digests)) {
             String etag = etag(version, encrypted, shares && !scattered, digests);
             StoredChecksum checksum = digests == null || wanted == null ? version.checksum() : digests.stored(wanted);
-            PutReply reply = stored.commit(() -> metadata.tell(
+            PutReply reply = stored.commit(() -> metadata.submit(
                     bucket,
                     key,
                     partition -> new ObjectCommand.PutObject(

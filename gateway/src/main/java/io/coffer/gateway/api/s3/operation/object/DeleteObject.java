@@ -54,7 +54,7 @@ public final class DeleteObject implements Operation {
         DeleteConditions.refuseBypass(request.headers(), bucket);
         DeleteReply reply;
         try {
-            reply = metadata.tell(
+            reply = metadata.submit(
                     bucket,
                     key,
                     partition ->

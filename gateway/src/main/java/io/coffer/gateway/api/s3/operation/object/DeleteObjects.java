@@ -171,7 +171,7 @@ public final class DeleteObjects implements Operation {
         List<DeleteTarget> targets = planned.stream().map(Planned::target).toList();
         List<DeleteReply> replies;
         try {
-            replies = metadata.tell(
+            replies = metadata.submit(
                             bucket,
                             targets.getFirst().key(),
                             partition -> new ObjectCommand.DeleteObjects(

@@ -42,7 +42,7 @@ final class EarlyCondition {
 
     private void ask(Bucket bucket, String key, WriteCondition condition) throws RequestException {
         try {
-            ObjectVersion current = metadata.ask(
+            ObjectVersion current = metadata.query(
                             bucket,
                             key,
                             partition -> new ObjectQuery.GetObject(partition, key, VersionSelector.LATEST, Window.NONE))

@@ -143,7 +143,7 @@ public final class GetObjectAttributes implements Operation {
 
     private ObjectVersion find(Bucket bucket, String key, VersionSelector asked) throws RequestException {
         try {
-            return metadata.ask(bucket, key, partition -> new ObjectQuery.GetObject(partition, key, asked, Window.NONE))
+            return metadata.query(bucket, key, partition -> new ObjectQuery.GetObject(partition, key, asked, Window.NONE))
                     .version();
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, key, asked);
@@ -169,7 +169,7 @@ public final class GetObjectAttributes implements Operation {
             throws RequestException {
         String key = version.key();
         try {
-            PartsPage found = metadata.ask(
+            PartsPage found = metadata.query(
                     bucket, key, partition -> new UploadQuery.ListObjectParts(partition, key, asked, marker, maxParts));
             return new ObjectAttributesResult.Page(marker, maxParts, found.truncated(), found.parts());
         } catch (RefusedException e) {

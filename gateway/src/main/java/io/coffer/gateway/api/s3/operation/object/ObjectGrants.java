@@ -25,7 +25,7 @@ final class ObjectGrants {
     /** The version that was decided about. */
     ObjectVersion find(Bucket bucket, Request request, VersionSelector asked) throws RequestException {
         try {
-            ObjectVersion found = metadata.ask(
+            ObjectVersion found = metadata.query(
                             bucket,
                             request.key(),
                             partition -> new ObjectQuery.GetObject(partition, request.key(), asked, Window.NONE))
@@ -42,7 +42,7 @@ final class ObjectGrants {
 
     void set(Bucket bucket, Request request, VersionSelector version, AccessControlList acl) throws RequestException {
         try {
-            metadata.tell(
+            metadata.submit(
                     bucket,
                     request.key(),
                     partition -> new ObjectCommand.ChangeVersion(

@@ -209,7 +209,7 @@ final class ObjectRead {
 
     private ObjectReply ask(Bucket bucket, String key, VersionSelector version, Window window) throws RequestException {
         try {
-            return metadata.ask(bucket, key, partition -> new ObjectQuery.GetObject(partition, key, version, window));
+            return metadata.query(bucket, key, partition -> new ObjectQuery.GetObject(partition, key, version, window));
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.NO_SUCH_PART && window instanceof Window.Part(int number)) {
                 int parts = ask(bucket, key, version, Window.NONE).version().parts();
@@ -254,7 +254,7 @@ final class ObjectRead {
             return;
         }
         try {
-            List<ObjectPart> parts = metadata.ask(
+            List<ObjectPart> parts = metadata.query(
                             bucket,
                             found.key(),
                             partition -> new UploadQuery.ListObjectParts(partition, found.key(), version, part - 1, 1))

@@ -44,7 +44,7 @@ final class ObjectVersions {
             find(bucket, request, version);
         }
         try {
-            PutReply changed = metadata.tell(
+            PutReply changed = metadata.submit(
                     bucket,
                     request.key(),
                     partition -> new ObjectCommand.ChangeVersion(
@@ -81,7 +81,7 @@ final class ObjectVersions {
 
     private ObjectVersion find(Bucket bucket, Request request, VersionSelector version) throws RequestException {
         try {
-            ObjectVersion found = metadata.ask(
+            ObjectVersion found = metadata.query(
                             bucket,
                             request.key(),
                             partition -> new ObjectQuery.GetObject(partition, request.key(), version, Window.NONE))

@@ -107,7 +107,7 @@ public final class PutObject implements Operation {
             request.notes().hasSize(stored.size());
             StoredChecksum checksum = digests.stored(algorithm);
             String etag = chosen.etag(digests);
-            PutReply reply = stored.commit(() -> metadata.tell(
+            PutReply reply = stored.commit(() -> metadata.submit(
                     bucket,
                     key,
                     partition -> new ObjectCommand.PutObject(

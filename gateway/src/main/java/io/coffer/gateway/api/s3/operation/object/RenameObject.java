@@ -94,7 +94,7 @@ public final class RenameObject implements Operation {
         VersionId version = permit instanceof Permit.Only(VersionId decided) ? decided : null;
         ClientToken token = token(request, bucket, source, sourceCondition, condition);
         try {
-            PutReply reply = metadata.tell(
+            PutReply reply = metadata.submit(
                     bucket,
                     key,
                     partition -> new ObjectCommand.RenameObject(

@@ -113,7 +113,7 @@ public final class ListBuckets implements Operation {
 
     private BucketsReply ask(BucketQuery.ListBuckets query) throws RequestException {
         try {
-            return metadata.ask(query);
+            return metadata.query(query);
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }

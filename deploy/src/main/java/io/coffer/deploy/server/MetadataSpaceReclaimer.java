@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
  * Has the metadata give back what they hold and don't need while a disk takes no chunks: each disk has a copy of them. It leaves them their
  * reserve, so it is full while they still have room, and they alone would see no reason.
  */
-final class MetadataMakesRoom implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(MetadataMakesRoom.class);
+final class MetadataSpaceReclaimer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataSpaceReclaimer.class);
 
     /** As often as a disk looks whether it has room again. */
     private static final Duration PERIOD = Duration.ofSeconds(1);
@@ -28,13 +28,13 @@ final class MetadataMakesRoom implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(new NamedThreads("metadata-room"));
 
     /** @param giveBack asks the metadata; returns at once, and may be called again and again */
-    MetadataMakesRoom(Supplier<List<DiskStatus>> disks, Runnable giveBack) {
+    MetadataSpaceReclaimer(Supplier<List<DiskStatus>> disks, Runnable giveBack) {
         this.disks = disks;
         this.giveBack = giveBack;
     }
 
     /** Begins to look at the disks. */
-    MetadataMakesRoom start() {
+    MetadataSpaceReclaimer start() {
         thread.scheduleWithFixedDelay(this::lookSafely, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
         return this;
     }

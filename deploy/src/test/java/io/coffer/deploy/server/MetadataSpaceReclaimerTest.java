@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-final class MetadataMakesRoomTest {
+final class MetadataSpaceReclaimerTest {
     private static final String ONE = "/one/disk";
     private static final String OTHER = "/two/disk";
 
@@ -29,7 +29,7 @@ final class MetadataMakesRoomTest {
     }
 
     private void look(DiskStatus... disks) {
-        try (MetadataMakesRoom room = new MetadataMakesRoom(() -> List.of(disks), () -> asked++)) {
+        try (MetadataSpaceReclaimer room = new MetadataSpaceReclaimer(() -> List.of(disks), () -> asked++)) {
             room.look();
         }
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * What the caller of a request may reach. Operations come by accounts only through this class, so none can act outside the caller's part of the
  * cluster. What lies outside gets the same answer as what does not exist. Thread-safe.
  */
-public final class Reach {
+public final class AdminScopeCheck {
     /** Stands for the account of the caller. No account can have this name. */
     public static final String OWN_ACCOUNT = "-";
 
@@ -38,7 +38,7 @@ public final class Reach {
                 throws AdminException, RefusedException, RequestException;
     }
 
-    public Reach(AdminParts parts) {
+    public AdminScopeCheck(AdminParts parts) {
         this.identities = parts.identities();
     }
 

@@ -21,10 +21,10 @@ import java.util.List;
  * Creates and deletes buckets across the groups that know of them. Each step is idempotent and recorded in the system group
  * before the next, so that an interrupted creation or deletion is finished or undone in the background.
  */
-public final class BucketLifecycle {
+public final class BucketCreation {
     private final MetadataService metadata;
 
-    public BucketLifecycle(MetadataService metadata) {
+    public BucketCreation(MetadataService metadata) {
         this.metadata = metadata;
     }
 
@@ -48,17 +48,17 @@ public final class BucketLifecycle {
             BucketName name, boolean anyCase, AccountId owner, String region, String policy, BucketSettings settings)
             throws RequestException {
         try {
-            Bucket bucket = metadata.tell(new BucketCommand.CreateBucket(
+            Bucket bucket = metadata.submit(new BucketCommand.CreateBucket(
                             name.name(), name.folded(), owner, region, policy, settings, name.tenant(), anyCase))
                     .bucket();
             PartitionSettings told = bucket.settings().partition();
             for (Partition partition : bucket.partitions()) {
-                metadata.tell(partition.group(), new PartitionCommand.OpenPartition(bucket.id(), partition, told));
+                metadata.submit(partition.group(), new PartitionCommand.OpenPartition(bucket.id(), partition, told));
             }
             if (bucket.settings().isPending()) {
-                metadata.tell(new BucketCommand.NoteSettingsApplied(bucket.id(), told.revision()));
+                metadata.submit(new BucketCommand.NoteSettingsApplied(bucket.id(), told.revision()));
             }
-            metadata.tell(new BucketCommand.ActivateBucket(bucket.id()));
+            metadata.submit(new BucketCommand.ActivateBucket(bucket.id()));
             return bucket;
         } catch (RefusedException e) {
             throw e.refusal() == Refusal.VERSION_TOO_LOW
@@ -73,20 +73,20 @@ public final class BucketLifecycle {
     public void delete(Bucket bucket) throws RequestException {
         List<Partition> closed = new ArrayList<>();
         try {
-            metadata.tell(new BucketCommand.BeginBucketDeletion(bucket.id()));
+            metadata.submit(new BucketCommand.BeginBucketDeletion(bucket.id()));
             try {
                 for (Partition partition : bucket.partitions()) {
-                    metadata.tell(partition.group(), new PartitionCommand.ClosePartition(bucket.id(), partition.id()));
+                    metadata.submit(partition.group(), new PartitionCommand.ClosePartition(bucket.id(), partition.id()));
                     closed.add(partition);
                 }
             } catch (RefusedException e) {
                 for (Partition partition : closed) {
-                    metadata.tell(partition.group(), new PartitionCommand.ReopenPartition(bucket.id(), partition.id()));
+                    metadata.submit(partition.group(), new PartitionCommand.ReopenPartition(bucket.id(), partition.id()));
                 }
-                metadata.tell(new BucketCommand.CancelBucketDeletion(bucket.id()));
+                metadata.submit(new BucketCommand.CancelBucketDeletion(bucket.id()));
                 throw e;
             }
-            metadata.tell(new BucketCommand.FinishBucketDeletion(bucket.id()));
+            metadata.submit(new BucketCommand.FinishBucketDeletion(bucket.id()));
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }
@@ -95,7 +95,7 @@ public final class BucketLifecycle {
     /** Has all that is in a bucket deleted, and the bucket, but for what is locked. From now on nobody sees what is in it. */
     public void purge(Bucket bucket) throws RequestException {
         try {
-            metadata.tell(new BucketCommand.BeginPurge(bucket.id()));
+            metadata.submit(new BucketCommand.BeginPurge(bucket.id()));
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }

@@ -6,19 +6,19 @@ import java.time.Duration;
  * Keeps one request from waiting out the deadline of the metadata several times. Some steps of a request go on without an answer, and the
  * next step would wait again. Once a call has been given up, the request's later calls wait only briefly, until one is answered.
  */
-public final class RequestPatience {
+public final class RequestDeadline {
     /** A brief wait is such a part of the deadline: enough for a group that works. */
     private static final int BRIEF_PART = 10;
 
-    private static final ScopedValue<RequestPatience> CURRENT = ScopedValue.newInstance();
+    private static final ScopedValue<RequestDeadline> CURRENT = ScopedValue.newInstance();
 
     private boolean exhausted;
 
-    private RequestPatience() {}
+    private RequestDeadline() {}
 
     /** Runs a request on this thread. */
     public static void during(Runnable request) {
-        ScopedValue.where(CURRENT, new RequestPatience()).run(request);
+        ScopedValue.where(CURRENT, new RequestDeadline()).run(request);
     }
 
     /** How long a call that begins now may take. Outside a request, that is always the deadline. */

@@ -17,7 +17,7 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /** Tells to whom a bucket's delivery host is open, from its switches and from the state of its owner. Thread-safe. */
-public final class Openness {
+public final class DeliveryAccess {
     /** About what a remembered account takes of the heap. */
     private static final int ACCOUNT_BYTES = 200;
 
@@ -62,7 +62,7 @@ public final class Openness {
         }
     }
 
-    public Openness(Accounts accounts, KeyStore keys, InstantSource clock) {
+    public DeliveryAccess(Accounts accounts, KeyStore keys, InstantSource clock) {
         this.keys = keys;
         this.accounts = accounts;
         this.owners = new Recent<>(clock, _ -> ACCOUNT_BYTES, _ -> 0);

@@ -8,20 +8,20 @@ import org.slf4j.LoggerFactory;
  * Ends this process when it hears that it is no node of the cluster any more, with an exit code by which whoever looks after it knows not to
  * start it again. Thread-safe.
  */
-public final class Dismissal {
+public final class RemovedNodeExit {
     /**
      * The exit code, which docs/deploy/join.md and the units of systemd name: "permission denied" in sysexits.h. No JVM ends with it by
      * itself; 3, for one, means that it ran out of memory and has to be started again.
      */
     public static final int EXIT_CODE = 77;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Dismissal.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RemovedNodeExit.class);
 
     private final Runnable end;
     private final AtomicBoolean told = new AtomicBoolean();
 
     /** @param end ends the process */
-    Dismissal(Runnable end) {
+    RemovedNodeExit(Runnable end) {
         this.end = end;
     }
 
