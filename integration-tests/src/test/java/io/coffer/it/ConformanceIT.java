@@ -32,7 +32,7 @@ import org.w3c.dom.NodeList;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The public S3 tests of the Ceph project: exactly those fail that {@code docs/reference/conformance.md} lists, none hangs, and none meets an
+ * The public S3 tests of the Ceph project: exactly those fail that {@code conformance-cases.md} lists, none hangs, and none meets an
  * internal error. Skipped unless {@code S3_TESTS_CHECKOUT} names a checkout of them.
  */
 @OwnStore
@@ -66,6 +66,8 @@ class ConformanceIT {
             "COFFER_LIFECYCLE_DAY", "10s",
             "COFFER_LIFECYCLE_LOOK", "1s");
 
+    private static final String EXPECTED_FAILURES = "integration-tests/src/test/resources/conformance-cases.md";
+
     private static final Pattern LISTED = Pattern.compile("(?m)^\\| `(test_[^`]+)` \\|");
 
     /** Codes of answers for which the server is to blame; {@code NotImplemented} isn't one. */
@@ -98,7 +100,7 @@ class ConformanceIT {
 
     /** What the page says. */
     private static Set<String> listed() throws IOException {
-        return LISTED.matcher(Files.readString(Checkout.directory().resolve("docs/reference/conformance.md")))
+        return LISTED.matcher(Files.readString(Checkout.directory().resolve(EXPECTED_FAILURES)))
                 .results()
                 .map(row -> row.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));
