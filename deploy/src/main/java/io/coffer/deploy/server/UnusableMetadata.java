@@ -37,7 +37,7 @@ final class UnusableMetadata {
         }
         return new IOException(
                 String.join("; ", reasons) + ". No other directory is known to have all metadata. Keep the directories"
-                        + " as they are, and see 'Metadata are damaged' in the manual's recover.md: replace the damaged"
+                        + " as they are, and see the manual's recover-metadata.md: replace the damaged"
                         + " file with an intact copy, or run 'coffer restore'",
                 last);
     }

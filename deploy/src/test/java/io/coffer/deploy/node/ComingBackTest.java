@@ -46,7 +46,7 @@ final class ComingBackTest {
         }
     }
 
-    /** The walk of docs/operate/recover.md. */
+    /** The procedure of docs/operate/recover-metadata.md. */
     @Test
     void aClusterThatWasOffForTwoYearsComesBack(@TempDir Path directory) throws Exception {
         try (SmallCluster cluster = new SmallCluster(directory)) {
