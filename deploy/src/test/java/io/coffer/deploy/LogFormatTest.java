@@ -56,9 +56,9 @@ class LogFormatTest {
     @Test
     void aLineNamesTheRequestThatItIsAbout() throws IOException {
         assertThat(encode(text(), new Work("4F1C09A2B7D3E655")))
-                .isEqualTo("2026-01-02T03:04:05.678Z WARN  i.c.gateway.s3.S3Service 4F1C09A2B7D3E655 it took 5 \n");
+                .isEqualTo("2026-01-02T03:04:05.678Z WARN  i.c.g.api.s3.S3Service 4F1C09A2B7D3E655 it took 5 \n");
         assertThat(encode(text(), Work.NONE))
-                .isEqualTo("2026-01-02T03:04:05.678Z WARN  i.c.gateway.s3.S3Service - it took 5 \n");
+                .isEqualTo("2026-01-02T03:04:05.678Z WARN  i.c.g.api.s3.S3Service - it took 5 \n");
     }
 
     @Test
