@@ -1,5 +1,5 @@
 # A dataserver: keeps chunks on the disks of one host. One for each host.
-# Every key has a default; docs/deploy/configure.md explains them all.
+# Every key has a default; docs/reference/configuration.md explains them all.
 
 node:
   # Unique in the cluster.

@@ -1,5 +1,5 @@
 # A gateway: speaks S3. Stateless: any number, behind a load balancer.
-# Every key has a default; docs/deploy/configure.md explains them all.
+# Every key has a default; docs/reference/configuration.md explains them all.
 
 node:
   # Unique in the cluster.

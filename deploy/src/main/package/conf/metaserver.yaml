@@ -1,5 +1,5 @@
 # A metaserver: keeps metadata in Raft groups. Run three or five, on different hosts.
-# Every key has a default; docs/deploy/configure.md explains them all.
+# Every key has a default; docs/reference/configuration.md explains them all.
 
 node:
   # Unique in the cluster.

@@ -1,4 +1,4 @@
-# Everything in one process. Every key has a default; docs/deploy/configure.md explains them all.
+# Everything in one process. Every key has a default; docs/reference/configuration.md explains them all.
 
 # One directory for each disk; the first also keeps the metadata and the keys.
 directories:

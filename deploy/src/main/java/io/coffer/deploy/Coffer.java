@@ -22,7 +22,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The program {@code coffer}: one command line for every process and tool. Exit codes: 0 done, 1 failed, 2 wrong usage. */
 @Command(
         name = "coffer",
-        description = "An on-premise object store that speaks Amazon S3.",
+        description = "An on-premise object store with the Amazon S3 API.",
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
         synopsisSubcommandLabel = "COMMAND")

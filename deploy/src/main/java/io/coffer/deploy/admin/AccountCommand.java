@@ -16,15 +16,17 @@ import picocli.CommandLine.Parameters;
 final class AccountCommand extends Noun {
     private static final String OWNERSHIP = "ownership";
 
-    @Command(name = "create", description = "Make an account.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create an account.", mixinStandardHelpOptions = true)
     int create(
             @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--email", paramLabel = "E", defaultValue = "", description = "For people.") String email,
+            @Option(names = "--email", paramLabel = "E", defaultValue = "", description = "A contact address.")
+                    String email,
             @Option(
                             names = "--tenant",
                             paramLabel = "NAME",
                             defaultValue = "",
-                            description = "Its tenant. Default: none, or that of a tenant's administrator.")
+                            description =
+                                    "The account's tenant. Default: none, or the tenant of a tenant administrator.")
                     String tenant)
             throws AdminFailure {
         return send("POST", given("name", name, "email", email, "tenant", tenant), "accounts");
@@ -32,7 +34,11 @@ final class AccountCommand extends Noun {
 
     @Command(name = "list", description = "List accounts.", mixinStandardHelpOptions = true)
     int list(
-            @Option(names = "--tenant", paramLabel = "NAME", defaultValue = "", description = "Only this tenant's.")
+            @Option(
+                            names = "--tenant",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Only accounts of this tenant.")
                     String tenant)
             throws AdminFailure {
         return listPages(
@@ -42,31 +48,30 @@ final class AccountCommand extends Noun {
     }
 
     @Command(name = "show", description = "Show an account.", mixinStandardHelpOptions = true)
-    int show(@Parameters(paramLabel = "ID", description = "Its id or name.") String account) throws AdminFailure {
+    int show(@Parameters(paramLabel = "ID", description = "The account's id or name.") String account)
+            throws AdminFailure {
         return get("accounts", account);
     }
 
     @Command(name = "move", description = "Move an account into a tenant.", mixinStandardHelpOptions = true)
     int move(
-            @Parameters(paramLabel = "ID", description = "Its id or name.") String account,
-            @Parameters(paramLabel = "TENANT", description = "Empty for none.") String tenant)
+            @Parameters(paramLabel = "ID", description = "The account's id or name.") String account,
+            @Parameters(paramLabel = "TENANT", description = "The tenant; empty for none.") String tenant)
             throws AdminFailure {
         return send("PUT", Map.of("tenant", tenant), "accounts", account, "tenant");
     }
 
     @Command(
             name = "set",
-            description = "Set what holds for buckets that an account makes from now on, and print it.",
+            description = "Set and print the defaults for an account's new buckets.",
             mixinStandardHelpOptions = true)
     int set(
-            @Parameters(paramLabel = "ID", description = "Its id or name.") String account,
+            @Parameters(paramLabel = "ID", description = "The account's id or name.") String account,
             @Option(
                             names = "--ownership",
                             paramLabel = "O",
                             description =
-                                    "Object ownership, unless a request names one: ObjectWriter or BucketOwnerPreferred,"
-                                            + " with which access control lists count, or BucketOwnerEnforced."
-                                            + " 'default' is what the configuration of the gateways says.")
+                                    "The object ownership of buckets whose creation names none: ObjectWriter or BucketOwnerPreferred, which enable ACLs, or BucketOwnerEnforced. 'default' follows the gateways' configuration.")
                     @Nullable
                     String ownership)
             throws AdminFailure {
@@ -79,13 +84,18 @@ final class AccountCommand extends Noun {
         return 0;
     }
 
-    @Command(name = "disable", description = "Refuse all keys of an account.", mixinStandardHelpOptions = true)
-    int disable(@Parameters(paramLabel = "ID", description = "Its id or name.") String account) throws AdminFailure {
+    @Command(
+            name = "disable",
+            description = "Disable an account, so that all its keys are refused.",
+            mixinStandardHelpOptions = true)
+    int disable(@Parameters(paramLabel = "ID", description = "The account's id or name.") String account)
+            throws AdminFailure {
         return tell("POST", "accounts", account, "disable");
     }
 
-    @Command(name = "enable", description = "Accept the keys of an account again.", mixinStandardHelpOptions = true)
-    int enable(@Parameters(paramLabel = "ID", description = "Its id or name.") String account) throws AdminFailure {
+    @Command(name = "enable", description = "Enable a disabled account.", mixinStandardHelpOptions = true)
+    int enable(@Parameters(paramLabel = "ID", description = "The account's id or name.") String account)
+            throws AdminFailure {
         return tell("POST", "accounts", account, "enable");
     }
 
@@ -94,8 +104,9 @@ final class AccountCommand extends Noun {
             description = "Delete an account that owns no buckets, and its keys.",
             mixinStandardHelpOptions = true)
     int remove(
-            @Parameters(paramLabel = "ID", description = "Its id or name.") String account,
-            @Option(names = "--force", description = "Also its users, groups, roles and policies.") boolean force)
+            @Parameters(paramLabel = "ID", description = "The account's id or name.") String account,
+            @Option(names = "--force", description = "Also delete its users, groups, roles and policies.")
+                    boolean force)
             throws AdminFailure {
         return delete(force, "accounts", account);
     }

@@ -39,7 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** {@code coffer admin}: what all its commands share. */
 @Command(
         name = "admin",
-        description = "Manage accounts, users and keys, and look at a running store.",
+        description = "Manage identities, inspect a running store and operate it.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 public final class AdminCommand implements Callable<Integer> {
@@ -86,7 +86,7 @@ public final class AdminCommand implements Callable<Integer> {
             names = "--admin",
             paramLabel = "URL",
             scope = ScopeType.INHERIT,
-            description = "Where the admin interface is. Default: COFFER_ADMIN, or " + DEFAULT_SERVER)
+            description = "The URL of the admin API. Default: COFFER_ADMIN, or " + DEFAULT_SERVER)
     private @Nullable String server;
 
     @Option(
@@ -94,21 +94,21 @@ public final class AdminCommand implements Callable<Integer> {
             paramLabel = "KEY",
             scope = ScopeType.INHERIT,
             description =
-                    "Default: COFFER_ACCESS_KEY, COFFER_ROOT_ACCESS_KEY, the key of the store in this directory, or AWS_ACCESS_KEY_ID")
+                    "The access key. Default: COFFER_ACCESS_KEY, COFFER_ROOT_ACCESS_KEY, the key of the store in this directory, or AWS_ACCESS_KEY_ID")
     private @Nullable String accessKey;
 
     @Option(
             names = "--secret-key",
             paramLabel = "SECRET",
             scope = ScopeType.INHERIT,
-            description = "Its secret. Default: from where the key is")
+            description = "The secret key. Default: from the same source as the access key")
     private @Nullable String secretKey;
 
     @Option(
             names = "--session-token",
             paramLabel = "TOKEN",
             scope = ScopeType.INHERIT,
-            description = "For a temporary key. Default: COFFER_SESSION_TOKEN or AWS_SESSION_TOKEN")
+            description = "The token of a temporary key. Default: COFFER_SESSION_TOKEN or AWS_SESSION_TOKEN")
     private @Nullable String sessionToken;
 
     @Option(
@@ -141,7 +141,7 @@ public final class AdminCommand implements Callable<Integer> {
         throw new ParameterException(spec.commandLine(), "Missing required command");
     }
 
-    @Command(name = "status", description = "The state of the cluster.", mixinStandardHelpOptions = true)
+    @Command(name = "status", description = "Show the state of the cluster.", mixinStandardHelpOptions = true)
     int status() throws AdminFailure {
         try (AdminClient client = client()) {
             JsonNode status = client.get("status");
@@ -159,7 +159,7 @@ public final class AdminCommand implements Callable<Integer> {
         return 0;
     }
 
-    @Command(name = "whoami", description = "Whose key this is, and its role.", mixinStandardHelpOptions = true)
+    @Command(name = "whoami", description = "Show the caller's identity and role.", mixinStandardHelpOptions = true)
     int whoami() throws AdminFailure {
         try (AdminClient client = client()) {
             print(client.get("whoami"));
@@ -167,10 +167,12 @@ public final class AdminCommand implements Callable<Integer> {
         return 0;
     }
 
-    @Command(name = "usage", description = "What buckets hold, and all together.", mixinStandardHelpOptions = true)
+    @Command(
+            name = "usage",
+            description = "Show the usage of each bucket, and the total.",
+            mixinStandardHelpOptions = true)
     int usage(
-            @Option(names = "--accounts", description = "Add up what the buckets of each account hold.")
-                    boolean accounts,
+            @Option(names = "--accounts", description = "Sum the usage by account.") boolean accounts,
             @Option(
                             names = "--sort",
                             paramLabel = "COLUMN",

@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ArrayNode;
  */
 @Command(
         name = "backup",
-        description = "Backups of the metadata: 'coffer restore' brings them back.",
+        description = "Backups of the metadata, which 'coffer restore' restores.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class BackupCommand extends Noun {
@@ -52,16 +52,16 @@ final class BackupCommand extends Noun {
                 names = "--node",
                 paramLabel = "NAME",
                 description =
-                        "In a cluster: the metaserver that writes. Default: the one that wrote the last backup, while it is up")
+                        "In a cluster, the metaserver that writes the backup. Default: the one that wrote the last backup, if it is up")
         private String node = "";
     }
 
     /** Which backups stay. */
     static final class Keep {
-        @Option(names = "--last", paramLabel = "N", description = "How many backups to keep.")
+        @Option(names = "--last", paramLabel = "N", description = "The number of backups to keep.")
         private int last;
 
-        @Option(names = "--days", paramLabel = "N", description = "Keep those of so many days, too.")
+        @Option(names = "--days", paramLabel = "N", description = "Also keep all backups of this many days.")
         private int days;
 
         ExpiryRule rule() throws IOException {
@@ -74,7 +74,7 @@ final class BackupCommand extends Noun {
 
     @Command(
             name = "create",
-            description = "Have the store make a backup while it serves, and wait for it.",
+            description = "Create a backup of the running store, and wait for it.",
             mixinStandardHelpOptions = true)
     int create(
             @Parameters(paramLabel = "PLACE", description = PLACE) String location,
@@ -83,7 +83,7 @@ final class BackupCommand extends Noun {
             @Option(
                             names = "--take-over",
                             description =
-                                    "Go on with the backups of the store as it was before a restore; nothing else may write there any more.")
+                                    "Continue the backups that the store made before a restore. No other store may still write to the target.")
                     boolean takeOver)
             throws AdminFailure, IOException, InterruptedException {
         Map<String, Object> order = order(options.at(location), writer);
@@ -97,7 +97,7 @@ final class BackupCommand extends Noun {
     @Command(
             name = "schedule",
             description =
-                    "Make a backup now, then have the store make them by itself and delete old ones. It needs --every, and --last or --days. Without a place, show the schedule.",
+                    "Create a backup now, then create backups periodically and delete old ones. Requires --every, and --last or --days. Without a target, show the schedule.",
             mixinStandardHelpOptions = true)
     int schedule(
             @Parameters(paramLabel = "PLACE", arity = "0..1", defaultValue = "", description = PLACE) String location,
@@ -107,7 +107,7 @@ final class BackupCommand extends Noun {
                             defaultValue = "",
                             description = "The time between two backups, such as 30m, 6h or 1d.")
                     String every,
-            @Option(names = "--off", description = "End the schedule. Its backups stay.") boolean off,
+            @Option(names = "--off", description = "Remove the schedule and keep its backups.") boolean off,
             @Mixin Keep keep,
             @Mixin BackupOptions options,
             @Mixin Writer writer)
@@ -152,7 +152,7 @@ final class BackupCommand extends Noun {
 
     @Command(
             name = "status",
-            description = "Show the last backup that was begun: where it goes, who writes it, and how far it is.",
+            description = "Show the target, writer and progress of the latest backup.",
             mixinStandardHelpOptions = true)
     int status() throws AdminFailure {
         try (AdminClient client = admin.client()) {
@@ -231,7 +231,7 @@ final class BackupCommand extends Noun {
 
     @Command(
             name = "list",
-            description = "List the backups in a place, the newest first. Needs no server.",
+            description = "List the backups in a target, newest first. Needs no server.",
             mixinStandardHelpOptions = true)
     int list(@Parameters(paramLabel = "PLACE", description = PLACE) String location, @Mixin BackupOptions options)
             throws IOException {
@@ -258,17 +258,23 @@ final class BackupCommand extends Noun {
 
     @Command(
             name = "verify",
-            description = "Prove that a backup restores: unpack it, check every table, and open it. Needs no server.",
+            description =
+                    "Verify that a backup can be restored: unpack it, check every table, and open it. Needs no server.",
             mixinStandardHelpOptions = true)
     int verify(
             @Parameters(paramLabel = "PLACE", description = PLACE) String location,
-            @Parameters(paramLabel = "ID", arity = "0..1", defaultValue = "", description = "Default: all of them")
+            @Parameters(
+                            paramLabel = "ID",
+                            arity = "0..1",
+                            defaultValue = "",
+                            description = "The backup. Default: all backups")
                     String id,
             @Option(
                             names = "--scratch",
                             paramLabel = "DIR",
                             defaultValue = "${sys:java.io.tmpdir}",
-                            description = "Where one backup at a time is unpacked. Default: the temporary directory")
+                            description =
+                                    "The directory in which each backup is unpacked. Default: the temporary directory")
                     String scratch,
             @Mixin BackupOptions options)
             throws IOException {
@@ -305,11 +311,11 @@ final class BackupCommand extends Noun {
 
     @Command(
             name = "delete",
-            description = "Delete a backup, and what no other one needs. Needs no server.",
+            description = "Delete a backup and the files that only it uses. Needs no server.",
             mixinStandardHelpOptions = true)
     int delete(
             @Parameters(paramLabel = "PLACE", description = PLACE) String location,
-            @Parameters(paramLabel = "ID", description = "As 'list' shows it.") String id,
+            @Parameters(paramLabel = "ID", description = "The backup, as 'list' shows it.") String id,
             @Mixin BackupOptions options)
             throws IOException {
         BackupPlace place = options.at(location);
@@ -318,7 +324,7 @@ final class BackupCommand extends Noun {
 
     @Command(
             name = "expire",
-            description = "Delete old backups: all but the last few and those of the last days. Needs no server.",
+            description = "Delete all backups except those that --last and --days keep. Needs no server.",
             mixinStandardHelpOptions = true)
     int expire(
             @Parameters(paramLabel = "PLACE", description = PLACE) String location,

@@ -11,13 +11,13 @@ import picocli.CommandLine.Parameters;
 /** {@code coffer admin delivery}. */
 @Command(
         name = "delivery",
-        description = "Give a bucket's files to others: its delivery host, links, signing keys and cache.",
+        description = "Public delivery of a bucket's objects: delivery host, links, signing keys and cache.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class DeliveryCommand extends Noun {
     @Command(
             name = "show",
-            description = "To whom a bucket's delivery host is open, and its address.",
+            description = "Show a bucket's delivery policy and address.",
             mixinStandardHelpOptions = true)
     int show(@Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket)
             throws AdminFailure {
@@ -32,10 +32,7 @@ final class DeliveryCommand extends Noun {
         return send("PUT", Map.of(), "buckets", bucket, "policy", policy);
     }
 
-    @Command(
-            name = "address",
-            description = "Print the address at which visitors find an object.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "address", description = "Print the delivery URL of an object.", mixinStandardHelpOptions = true)
     int address(
             @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
             @Parameters(index = "1", paramLabel = "KEY", description = "The object.") String key)
@@ -49,7 +46,7 @@ final class DeliveryCommand extends Noun {
 
     @Command(
             name = "link",
-            description = "Make a link to an object or a folder, and show it this once.",
+            description = "Create a link to an object or a folder. It is shown only once.",
             mixinStandardHelpOptions = true)
     int link(
             @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
@@ -72,7 +69,7 @@ final class DeliveryCommand extends Noun {
                     String address,
             @Option(names = "--password", description = "Ask for a password, or read it from standard input.")
                     boolean password,
-            @Option(names = "--shared", description = "Let CDNs keep the answers, at most until the link ends.")
+            @Option(names = "--shared", description = "Let CDNs cache the responses, at most until the link expires.")
                     boolean shared)
             throws AdminFailure {
         Map<String, Object> link =
@@ -84,7 +81,7 @@ final class DeliveryCommand extends Noun {
         return send("POST", link, "buckets", bucket, "delivery", "links");
     }
 
-    @Command(name = "links", description = "List the links that have not ended.", mixinStandardHelpOptions = true)
+    @Command(name = "links", description = "List the links that have not expired.", mixinStandardHelpOptions = true)
     int links(@Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket)
             throws AdminFailure {
         return listPages(
@@ -96,7 +93,7 @@ final class DeliveryCommand extends Noun {
                 "links");
     }
 
-    @Command(name = "revoke", description = "Take a link back.", mixinStandardHelpOptions = true)
+    @Command(name = "revoke", description = "Revoke a link.", mixinStandardHelpOptions = true)
     int revoke(
             @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
             @Parameters(index = "1", paramLabel = "ID", description = "The link's id.") String id)
@@ -106,7 +103,7 @@ final class DeliveryCommand extends Noun {
 
     @Command(
             name = "create-key",
-            description = "Make a key with which an application signs links, and show it this once.",
+            description = "Create a key with which an application signs links. It is shown only once.",
             mixinStandardHelpOptions = true)
     int createKey(@Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket)
             throws AdminFailure {
@@ -124,7 +121,7 @@ final class DeliveryCommand extends Noun {
 
     @Command(
             name = "delete-key",
-            description = "End a signing key and all links that it signed.",
+            description = "Delete a signing key, which revokes all links that it signed.",
             mixinStandardHelpOptions = true)
     int deleteKey(
             @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
@@ -144,7 +141,7 @@ final class DeliveryCommand extends Noun {
                             arity = "0..1",
                             paramLabel = "PREFIX",
                             defaultValue = "",
-                            description = "Only the keys that begin so.")
+                            description = "Only keys with this prefix.")
                     String prefix)
             throws AdminFailure {
         return send("POST", given("prefix", prefix), "buckets", bucket, "delivery", "purge");
@@ -152,7 +149,7 @@ final class DeliveryCommand extends Noun {
 
     @Command(
             name = "download",
-            description = "Save an object in a file, also where S3 does not give it.",
+            description = "Download an object, even if S3 reads are restricted.",
             mixinStandardHelpOptions = true)
     int download(
             @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** {@code coffer admin domain}. */
 @Command(
         name = "domain",
-        description = "Own domains of sites, such as www.example.com for a bucket.",
+        description = "Custom domains of buckets, such as www.example.com.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class DomainCommand extends Noun {
@@ -55,7 +55,7 @@ final class DomainCommand extends Noun {
 
     @Command(
             name = "set-certificate",
-            description = "Give a domain a certificate, or renew it.",
+            description = "Set or renew a domain's certificate.",
             mixinStandardHelpOptions = true)
     int setCertificate(
             @Parameters(paramLabel = "DOMAIN") String name,
@@ -68,7 +68,7 @@ final class DomainCommand extends Noun {
 
     @Command(
             name = "remove-certificate",
-            description = "Erase a domain's certificate.",
+            description = "Delete a domain's certificate.",
             mixinStandardHelpOptions = true)
     int removeCertificate(@Parameters(paramLabel = "DOMAIN") String name) throws AdminFailure {
         return tell("DELETE", "domains", name, "certificate");
@@ -77,7 +77,7 @@ final class DomainCommand extends Noun {
     @Command(
             name = "remove",
             aliases = "delete",
-            description = "Take a domain from its bucket.",
+            description = "Remove a domain from its bucket.",
             mixinStandardHelpOptions = true)
     int remove(@Parameters(paramLabel = "DOMAIN") String name) throws AdminFailure {
         return tell("DELETE", "domains", name);

@@ -11,29 +11,29 @@ import picocli.CommandLine.ParentCommand;
 /** {@code coffer admin explain}. */
 @Command(
         name = "explain",
-        description = "Say whether a request would be allowed, and which policy decides that.",
+        description = "Show whether a request would be allowed, and the deciding policy.",
         mixinStandardHelpOptions = true)
 final class ExplainCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
     private AdminCommand admin;
 
-    @Parameters(index = "0", paramLabel = "ACTION", description = "Such as s3:GetObject.")
+    @Parameters(index = "0", paramLabel = "ACTION", description = "An action, such as s3:GetObject.")
     private String action = "";
 
     @Parameters(index = "1", paramLabel = "RESOURCE", description = "An ARN, BUCKET, BUCKET/KEY, or *.")
     private String resource = "";
 
-    @Option(names = "--key", paramLabel = "ID", description = "Who asks: the holder of this key. Default: the caller.")
+    @Option(names = "--key", paramLabel = "ID", description = "Evaluate for this access key. Default: the caller.")
     private String key = "";
 
-    @Option(names = "--account", paramLabel = "NAME", description = "Who asks: this account, or its user or role.")
+    @Option(names = "--account", paramLabel = "NAME", description = "Evaluate for this account, or its user or role.")
     private String account = "";
 
-    @Option(names = "--user", paramLabel = "NAME", description = "Who asks: this user.")
+    @Option(names = "--user", paramLabel = "NAME", description = "Evaluate for this user.")
     private String user = "";
 
-    @Option(names = "--role", paramLabel = "NAME", description = "Who asks: a session of this role.")
+    @Option(names = "--role", paramLabel = "NAME", description = "Evaluate for a session of this role.")
     private String role = "";
 
     @Option(

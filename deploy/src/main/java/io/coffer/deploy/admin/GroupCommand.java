@@ -10,15 +10,15 @@ import picocli.CommandLine.Parameters;
 /** {@code coffer admin group}. */
 @Command(
         name = "group",
-        description = "Groups, which give their policies to their members.",
+        description = "Groups, whose policies apply to their members.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class GroupCommand extends Noun {
-    @Command(name = "create", description = "Make a group.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a group.", mixinStandardHelpOptions = true)
     int create(
             @Parameters(paramLabel = "NAME") String name,
             @Mixin AccountOption account,
-            @Option(names = "--description", paramLabel = "D", defaultValue = "", description = "For people.")
+            @Option(names = "--description", paramLabel = "D", defaultValue = "", description = "A description.")
                     String description)
             throws AdminFailure {
         return send("POST", given("name", name, "description", description), account.path("groups"));
@@ -39,7 +39,7 @@ final class GroupCommand extends Noun {
         return listPages(Map.of(), List.of("name", "enabled", "created"), account.path("groups", group, "members"));
     }
 
-    @Command(name = "add", description = "Make a user a member.", mixinStandardHelpOptions = true)
+    @Command(name = "add", description = "Add a user to a group.", mixinStandardHelpOptions = true)
     int add(
             @Parameters(paramLabel = "GROUP") String group,
             @Parameters(paramLabel = "USER") String user,
@@ -48,7 +48,7 @@ final class GroupCommand extends Noun {
         return tell("PUT", account.path("groups", group, "members", user));
     }
 
-    @Command(name = "remove", description = "Take a user out of a group.", mixinStandardHelpOptions = true)
+    @Command(name = "remove", description = "Remove a user from a group.", mixinStandardHelpOptions = true)
     int remove(
             @Parameters(paramLabel = "GROUP") String group,
             @Parameters(paramLabel = "USER") String user,

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** {@code coffer admin import}. It works with a key of the chosen account, which it makes for the purpose and deletes afterwards. */
 @Command(
         name = "import",
-        description = "Take over users, keys and settings from another store.",
+        description = "Import users, keys and settings from another store.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class ImportCommand extends Noun {
@@ -29,8 +29,8 @@ final class ImportCommand extends Noun {
 
     @Command(
             name = "minio",
-            description = "Import the files of 'mc admin cluster iam export' and 'mc admin cluster bucket export'."
-                    + " It may be run again. It ends with status 1 if it has left something out.",
+            description =
+                    "Import the files of 'mc admin cluster iam export' and 'mc admin cluster bucket export'. It can be repeated. The exit code is 1 if anything was skipped.",
             mixinStandardHelpOptions = true)
     int minio(
             @Parameters(paramLabel = "FILE", arity = "1..*", description = "Zip files that mc has written.")
@@ -39,7 +39,7 @@ final class ImportCommand extends Noun {
                             names = "--account",
                             paramLabel = "NAME",
                             defaultValue = "root",
-                            description = "The account that gets everything: an id or name. Default: root")
+                            description = "The id or name of the target account. Default: root")
                     String account,
             @Option(
                             names = "--s3",

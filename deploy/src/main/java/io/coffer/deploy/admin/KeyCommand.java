@@ -22,10 +22,10 @@ import tools.jackson.databind.JsonNode;
 final class KeyCommand extends Noun {
     /** What can be said of a key when it is made, and changed later. */
     static final class Settings {
-        @Option(names = "--name", paramLabel = "NAME", description = "For people.")
+        @Option(names = "--name", paramLabel = "NAME", description = "A display name.")
         private @Nullable String name;
 
-        @Option(names = "--description", paramLabel = "D", description = "For people.")
+        @Option(names = "--description", paramLabel = "D", description = "A description.")
         private @Nullable String description;
 
         @Option(
@@ -55,23 +55,23 @@ final class KeyCommand extends Noun {
     @Command(
             name = "create",
             description =
-                    "Make a key and show its secret, this once. With a policy or an expiry it is a service account.",
+                    "Create a key. Its secret is shown only once. With a policy or an expiry it is a service account.",
             mixinStandardHelpOptions = true)
     int create(
             @Option(
                             names = "--account",
                             paramLabel = "NAME",
                             defaultValue = "",
-                            description = "Whose: an id or name. Without --user the key has all rights of the account.")
+                            description =
+                                    "The id or name of the owning account. Without --user the key has all rights of the account.")
                     String account,
             @Option(
                             names = "--user",
                             paramLabel = "NAME",
-                            description =
-                                    "For this user of the account. The account is the caller's unless it is named.")
+                            description = "The owning user, in the caller's account unless --account is given.")
                     @Nullable
                     String user,
-            @Option(names = "--own", description = "For the caller.") boolean own,
+            @Option(names = "--own", description = "Create the key for the caller.") boolean own,
             @Mixin Settings settings)
             throws AdminFailure {
         if (own == (!account.isEmpty() || user != null)) {
@@ -103,9 +103,13 @@ final class KeyCommand extends Noun {
 
     @Command(name = "list", description = "List the keys that the caller may see.", mixinStandardHelpOptions = true)
     int list(
-            @Option(names = "--account", paramLabel = "NAME", defaultValue = "", description = "Only this account's.")
+            @Option(
+                            names = "--account",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Only keys of this account.")
                     String account,
-            @Option(names = "--user", paramLabel = "NAME", defaultValue = "", description = "Only this user's.")
+            @Option(names = "--user", paramLabel = "NAME", defaultValue = "", description = "Only keys of this user.")
                     String user)
             throws AdminFailure {
         return listPages(
@@ -133,13 +137,13 @@ final class KeyCommand extends Noun {
 
     @Command(
             name = "set",
-            description = "Change what is named, and nothing else. An empty value removes it.",
+            description = "Change only the given attributes. An empty value removes one.",
             mixinStandardHelpOptions = true)
     int set(@Parameters(paramLabel = "ID") String accessKey, @Mixin Settings settings) throws AdminFailure {
         return send("PATCH", settings.given(), "keys", accessKey);
     }
 
-    @Command(name = "rename", description = "Give a key another name.", mixinStandardHelpOptions = true)
+    @Command(name = "rename", description = "Rename a key.", mixinStandardHelpOptions = true)
     int rename(@Parameters(paramLabel = "ID") String accessKey, @Parameters(paramLabel = "NAME") String name)
             throws AdminFailure {
         return send("PATCH", Map.of("name", name), "keys", accessKey);
@@ -147,7 +151,7 @@ final class KeyCommand extends Noun {
 
     @Command(
             name = "rotate",
-            description = "Give a key a new secret and show it, this once.",
+            description = "Replace a key's secret. The new one is shown only once.",
             mixinStandardHelpOptions = true)
     int rotate(
             @Parameters(paramLabel = "ID") String accessKey,
@@ -155,7 +159,8 @@ final class KeyCommand extends Noun {
                             names = "--overlap",
                             paramLabel = "TIME",
                             defaultValue = "",
-                            description = "How long the old secret goes on working, such as 1h. Default: it ends now.")
+                            description =
+                                    "How long the old secret stays valid, such as 1h. Default: it expires at once.")
                     String overlap)
             throws AdminFailure {
         return send("POST", given("overlap", overlap), "keys", accessKey, "rotate");
@@ -163,18 +168,26 @@ final class KeyCommand extends Noun {
 
     @Command(
             name = "report",
-            description = "List keys that are unused, old or over-powerful.",
+            description = "List keys that are unused, old or overprivileged.",
             mixinStandardHelpOptions = true)
     int report(
-            @Option(names = "--account", paramLabel = "NAME", defaultValue = "", description = "Only this account's.")
+            @Option(
+                            names = "--account",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Only keys of this account.")
                     String account,
-            @Option(names = "--unused-for", paramLabel = "TIME", defaultValue = "", description = "Default: 90d.")
+            @Option(
+                            names = "--unused-for",
+                            paramLabel = "TIME",
+                            defaultValue = "",
+                            description = "Report keys unused for this long. Default: 90d.")
                     String unusedFor,
             @Option(
                             names = "--older-than",
                             paramLabel = "TIME",
                             defaultValue = "",
-                            description = "Since it got its secret. Default: 365d.")
+                            description = "Report secrets older than this. Default: 365d.")
                     String olderThan)
             throws AdminFailure {
         return listPages(
@@ -183,12 +196,12 @@ final class KeyCommand extends Noun {
                 "key-report");
     }
 
-    @Command(name = "disable", aliases = "deactivate", description = "Refuse a key.", mixinStandardHelpOptions = true)
+    @Command(name = "disable", aliases = "deactivate", description = "Disable a key.", mixinStandardHelpOptions = true)
     int disable(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
         return tell("POST", "keys", accessKey, "disable");
     }
 
-    @Command(name = "enable", description = "Accept a disabled key again.", mixinStandardHelpOptions = true)
+    @Command(name = "enable", description = "Enable a disabled key.", mixinStandardHelpOptions = true)
     int enable(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
         return tell("POST", "keys", accessKey, "enable");
     }

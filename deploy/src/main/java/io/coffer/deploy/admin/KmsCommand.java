@@ -6,14 +6,14 @@ import picocli.CommandLine.Command;
 /** {@code coffer admin kms}. */
 @Command(
         name = "kms",
-        description = "The key store: keys that wrap the keys of encrypted objects.",
+        description = "Key management: the keys that wrap the data keys of encrypted objects.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = KmsKeyCommand.class)
 final class KmsCommand extends Noun {
     @Command(
             name = "rewrap",
-            description = "Wrap all keys with the root key of today; data stays as it is.",
+            description = "Rewrap all keys with the current root key. Object data is not rewritten.",
             mixinStandardHelpOptions = true)
     int rewrap() throws AdminFailure {
         try (AdminClient client = admin.client()) {

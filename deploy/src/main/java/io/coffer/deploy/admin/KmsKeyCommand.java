@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 /** {@code coffer admin kms key}. */
 @Command(
         name = "key",
-        description = "Keys, which objects name by id, ARN or alias.",
+        description = "KMS keys, which are named by id, ARN or alias.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class KmsKeyCommand implements Callable<Integer> {
@@ -32,21 +32,21 @@ final class KmsKeyCommand implements Callable<Integer> {
         throw new ParameterException(spec.commandLine(), "Missing required command");
     }
 
-    @Command(name = "create", description = "Make a key.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a key.", mixinStandardHelpOptions = true)
     int create(
             @Option(
                             names = "--alias",
                             paramLabel = "NAME",
                             defaultValue = "",
-                            description = "A name for it, without alias/ before it.")
+                            description = "An alias, without the prefix alias/.")
                     String alias,
-            @Option(names = "--description", paramLabel = "D", defaultValue = "", description = "For people.")
+            @Option(names = "--description", paramLabel = "D", defaultValue = "", description = "A description.")
                     String description,
             @Option(
                             names = "--account",
                             paramLabel = "NAME",
                             defaultValue = "",
-                            description = "Whose it is, by name or id. Default: the root account")
+                            description = "The id or name of the owning account. Default: the root account")
                     String account)
             throws AdminFailure {
         try (AdminClient client = kms.admin.client()) {
@@ -58,14 +58,14 @@ final class KmsKeyCommand implements Callable<Integer> {
 
     @Command(
             name = "share",
-            description = "Say who may use a key beside its own account: nobody, unless accounts are named.",
+            description = "Set the other accounts that may use a key. Without arguments, only its owner may.",
             mixinStandardHelpOptions = true)
     int share(
             @Parameters(index = "0", paramLabel = "ID") String id,
             @Parameters(
                             index = "1..*",
                             paramLabel = "ACCOUNT",
-                            description = "By name or id; or 'every-account', or 'anybody', who needn't sign.")
+                            description = "An id or name, 'every-account', or 'anybody' to include anonymous requests.")
                     @Nullable
                     List<String> accounts)
             throws AdminFailure {
@@ -95,10 +95,7 @@ final class KmsKeyCommand implements Callable<Integer> {
         return 0;
     }
 
-    @Command(
-            name = "rotate",
-            description = "Give a key another version for what is written from now on.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "rotate", description = "Add a key version, which new writes use.", mixinStandardHelpOptions = true)
     int rotate(@Parameters(paramLabel = "ID") String id) throws AdminFailure {
         try (AdminClient client = kms.admin.client()) {
             kms.admin.print(client.post(Map.of(), "kms", "keys", id, "rotate"));
@@ -109,8 +106,7 @@ final class KmsKeyCommand implements Callable<Integer> {
     @Command(
             name = "rewrap",
             description =
-                    "Wrap the data keys that earlier versions of a key wrapped with its newest one; data stays as it is."
-                            + " It goes on in the background: rewraps shows how far it is.",
+                    "Rewrap the data keys of a key's earlier versions with its newest version. Object data is not rewritten. This runs in the background; 'rewraps' shows the progress.",
             mixinStandardHelpOptions = true)
     int rewrap(@Parameters(paramLabel = "ID") String id) throws AdminFailure {
         try (AdminClient client = kms.admin.client()) {
@@ -119,7 +115,7 @@ final class KmsKeyCommand implements Callable<Integer> {
         return 0;
     }
 
-    @Command(name = "rewraps", description = "Show how far rewraps are.", mixinStandardHelpOptions = true)
+    @Command(name = "rewraps", description = "Show the progress of rewraps.", mixinStandardHelpOptions = true)
     int rewraps() throws AdminFailure {
         try (AdminClient client = kms.admin.client()) {
             kms.admin.print(
@@ -141,12 +137,15 @@ final class KmsKeyCommand implements Callable<Integer> {
         return 0;
     }
 
-    @Command(name = "disable", description = "Refuse what a key encrypts.", mixinStandardHelpOptions = true)
+    @Command(
+            name = "disable",
+            description = "Disable a key, so that its objects cannot be used.",
+            mixinStandardHelpOptions = true)
     int disable(@Parameters(paramLabel = "ID") String id) throws AdminFailure {
         return kms.tell("POST", "kms", "keys", id, "disable");
     }
 
-    @Command(name = "enable", description = "Use a key again.", mixinStandardHelpOptions = true)
+    @Command(name = "enable", description = "Enable a disabled key.", mixinStandardHelpOptions = true)
     int enable(@Parameters(paramLabel = "ID") String id) throws AdminFailure {
         return kms.tell("POST", "kms", "keys", id, "enable");
     }

@@ -21,7 +21,7 @@ final class ListingCommands {
             this.columns = columns;
         }
 
-        @Command(name = "list", description = "List them.", mixinStandardHelpOptions = true)
+        @Command(name = "list", description = "List all of them.", mixinStandardHelpOptions = true)
         int list() throws AdminFailure {
             try (AdminClient client = admin.client()) {
                 admin.print(client.list(Map.of(), path), columns);
@@ -38,13 +38,10 @@ final class ListingCommands {
                     List.of("name", "ownerId", "region", "state", "versioning", "created", "owner", "protection"));
         }
 
-        @Command(name = "delete", description = "Delete a bucket, whosever it is.", mixinStandardHelpOptions = true)
+        @Command(name = "delete", description = "Delete a bucket of any account.", mixinStandardHelpOptions = true)
         int delete(
                 @Parameters(paramLabel = "NAME") String bucket,
-                @Option(
-                                names = "--force",
-                                description =
-                                        "Also when it isn't empty: with all that is in it, but for locked versions.")
+                @Option(names = "--force", description = "Also delete its contents, except locked versions.")
                         boolean force)
                 throws AdminFailure {
             try (AdminClient client = admin.client()) {
@@ -58,7 +55,7 @@ final class ListingCommands {
 
         @Command(
                 name = "misnamed",
-                description = "Buckets whose names break the rules that are now in force for their owners.",
+                description = "List the buckets whose names break their owners' current naming rules.",
                 mixinStandardHelpOptions = true)
         int misnamed() throws AdminFailure {
             try (AdminClient client = admin.client()) {
@@ -69,7 +66,7 @@ final class ListingCommands {
 
         @Command(
                 name = "purges",
-                description = "Buckets that are being deleted with all that is in them, and how far that is.",
+                description = "List the buckets that are being deleted with their contents, and the progress.",
                 mixinStandardHelpOptions = true)
         int purges() throws AdminFailure {
             try (AdminClient client = admin.client()) {
@@ -83,7 +80,7 @@ final class ListingCommands {
 
     @Command(
             name = "region",
-            description = "Regions, and the sites in which their data lie.",
+            description = "Regions, and the sites that store their data.",
             mixinStandardHelpOptions = true)
     static final class Regions extends Listing {
         Regions() {

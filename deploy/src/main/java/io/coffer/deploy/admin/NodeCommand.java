@@ -17,44 +17,48 @@ final class NodeCommand {
             mixinStandardHelpOptions = true,
             synopsisSubcommandLabel = "COMMAND")
     static final class Nodes extends Noun {
-        @Command(name = "list", description = "List them.", mixinStandardHelpOptions = true)
+        @Command(name = "list", description = "List nodes.", mixinStandardHelpOptions = true)
         int list() throws AdminFailure {
             return list("nodes", List.of("name", "role", "state", "draining", "location", "address", "nodeId"));
         }
 
         @Command(
                 name = "drain",
-                description = "Move what is on a dataserver to others; it takes nothing new.",
+                description = "Move a dataserver's data to other nodes, and place no new data on it.",
                 mixinStandardHelpOptions = true)
-        int drain(@Parameters(paramLabel = "NODE", description = "A name or id.") String node) throws AdminFailure {
+        int drain(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
+                throws AdminFailure {
             return tell("POST", "nodes", node, "drain");
         }
 
-        @Command(name = "undrain", description = "Use a node again.", mixinStandardHelpOptions = true)
-        int undrain(@Parameters(paramLabel = "NODE", description = "A name or id.") String node) throws AdminFailure {
+        @Command(name = "undrain", description = "Return a drained node to service.", mixinStandardHelpOptions = true)
+        int undrain(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
+                throws AdminFailure {
             return tell("POST", "nodes", node, "undrain");
         }
 
         @Command(
                 name = "lost",
-                description = "Stop waiting for a dataserver that is down: rebuild what it had on others now.",
+                description = "Declare a dataserver that is down lost, and rebuild its data on other nodes now.",
                 mixinStandardHelpOptions = true)
-        int lost(@Parameters(paramLabel = "NODE", description = "A name or id.") String node) throws AdminFailure {
+        int lost(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
+                throws AdminFailure {
             return tell("POST", "nodes", node, "lost");
         }
 
         @Command(
                 name = "remove",
-                description = "Take a node that nothing is on any more out of the cluster, for good.",
+                description = "Remove an empty node from the cluster permanently.",
                 mixinStandardHelpOptions = true)
-        int remove(@Parameters(paramLabel = "NODE", description = "A name or id.") String node) throws AdminFailure {
+        int remove(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
+                throws AdminFailure {
             return tell("DELETE", "nodes", node);
         }
     }
 
     @Command(
             name = "metaserver",
-            description = "Who keeps the metadata.",
+            description = "The metaservers and their metadata groups.",
             mixinStandardHelpOptions = true,
             synopsisSubcommandLabel = "COMMAND")
     static final class Metaservers extends Noun {
@@ -71,50 +75,53 @@ final class NodeCommand {
             return 0;
         }
 
-        @Command(
-                name = "add",
-                description = "Give a metaserver a member of every group.",
-                mixinStandardHelpOptions = true)
-        int add(@Parameters(paramLabel = "NODE", description = "A name or id.") String node) throws AdminFailure {
+        @Command(name = "add", description = "Add a metaserver to every group.", mixinStandardHelpOptions = true)
+        int add(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
+                throws AdminFailure {
             return tell("POST", "metaservers", node);
         }
 
         @Command(
                 name = "remove",
-                description = "Take a metaserver out of every group.",
+                description = "Remove a metaserver from every group.",
                 mixinStandardHelpOptions = true)
-        int remove(@Parameters(paramLabel = "NODE", description = "A name or id.") String node) throws AdminFailure {
+        int remove(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
+                throws AdminFailure {
             return tell("DELETE", "metaservers", node);
         }
     }
 
     @Command(
             name = "disk",
-            description = "Disks.",
+            description = "The disks of the dataservers.",
             mixinStandardHelpOptions = true,
             synopsisSubcommandLabel = "COMMAND")
     static final class Disks extends Noun {
-        @Command(name = "list", description = "List them.", mixinStandardHelpOptions = true)
+        @Command(name = "list", description = "List disks.", mixinStandardHelpOptions = true)
         int list() throws AdminFailure {
             return list("disks", List.of("diskId", "node", "path", "state", "totalBytes", "freeBytes", "reason"));
         }
 
         @Command(
                 name = "replace",
-                description = "Call a disk lost for good: what is at its path now may become a new one.",
+                description = "Declare a disk permanently lost, so that a new disk can take its path.",
                 mixinStandardHelpOptions = true)
-        int replace(@Parameters(paramLabel = "DISK", description = "The id of the lost one.") String disk)
+        int replace(@Parameters(paramLabel = "DISK", description = "The id of the lost disk.") String disk)
                 throws AdminFailure {
             return tell("POST", "disks", disk, "replace");
         }
 
         @Command(
                 name = "adopt",
-                description = "Give disks, with their data, to the dataserver at which they are mounted now.",
+                description = "Assign disks and their data to the dataserver on which they are now mounted.",
                 mixinStandardHelpOptions = true)
         int adopt(
                 @Parameters(paramLabel = "DISK", arity = "1..*", description = "The id of a disk.") List<String> disks,
-                @Option(names = "--node", required = true, paramLabel = "NODE", description = "Its name or id.")
+                @Option(
+                                names = "--node",
+                                required = true,
+                                paramLabel = "NODE",
+                                description = "The dataserver's name or id.")
                         String node)
                 throws AdminFailure {
             for (String disk : disks) {
@@ -125,7 +132,7 @@ final class NodeCommand {
 
         @Command(
                 name = "remove",
-                description = "Forget a disk that is lost for good and that no volume uses any more.",
+                description = "Remove a permanently lost disk that no volume uses any more.",
                 mixinStandardHelpOptions = true)
         int remove(@Parameters(paramLabel = "DISK") String disk) throws AdminFailure {
             return tell("DELETE", "disks", disk);

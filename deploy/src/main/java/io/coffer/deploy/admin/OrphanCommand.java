@@ -7,13 +7,13 @@ import picocli.CommandLine.Parameters;
 /** {@code coffer admin orphan}. */
 @Command(
         name = "orphan",
-        description = "Chunks that no metadata name, and that stay until you decide.",
+        description = "Orphan chunks, which no metadata refer to and which are kept until you decide.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class OrphanCommand extends Noun {
     @Command(
             name = "list",
-            description = "List the disks that have such chunks, and why these stay.",
+            description = "List the disks with orphan chunks, and the reasons for keeping them.",
             mixinStandardHelpOptions = true)
     int list() throws AdminFailure {
         return list("orphans", List.of("diskId", "node", "path", "reason", "state", "chunks", "bytes"));
@@ -21,9 +21,9 @@ final class OrphanCommand extends Noun {
 
     @Command(
             name = "delete",
-            description = "Have those that are listed for a disk deleted, once. Nothing brings them back.",
+            description = "Delete the orphan chunks now listed for a disk. This cannot be undone.",
             mixinStandardHelpOptions = true)
-    int delete(@Parameters(paramLabel = "DISK", description = "Its id.") String disk) throws AdminFailure {
+    int delete(@Parameters(paramLabel = "DISK", description = "The disk's id.") String disk) throws AdminFailure {
         return tell("DELETE", "orphans", disk);
     }
 }

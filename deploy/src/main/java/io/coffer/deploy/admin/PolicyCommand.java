@@ -13,8 +13,7 @@ import picocli.CommandLine.Parameters;
 /** {@code coffer admin policy}. */
 @Command(
         name = "policy",
-        description =
-                "Policies, which say what users, groups and roles may do. See 'protection' for how data are stored.",
+        description = "Access policies of users, groups and roles. See 'protection' for the redundancy of data.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class PolicyCommand extends Noun {
@@ -39,12 +38,12 @@ final class PolicyCommand extends Noun {
         }
     }
 
-    @Command(name = "create", description = "Make a policy.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a policy.", mixinStandardHelpOptions = true)
     int create(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "FILE", description = "The document; - for standard input.") String file,
             @Mixin AccountOption account,
-            @Option(names = "--description", paramLabel = "D", defaultValue = "", description = "For people.")
+            @Option(names = "--description", paramLabel = "D", defaultValue = "", description = "A description.")
                     String description)
             throws AdminFailure {
         return send(
@@ -65,7 +64,7 @@ final class PolicyCommand extends Noun {
     @Command(name = "list", description = "List policies.", mixinStandardHelpOptions = true)
     int list(
             @Mixin AccountOption account,
-            @Option(names = "--built-in", description = "Those that every account has.") boolean builtIn)
+            @Option(names = "--built-in", description = "List the built-in policies.") boolean builtIn)
             throws AdminFailure {
         return listPages(flag("builtIn", builtIn), List.of("name", "arn", "description"), account.path("policies"));
     }
@@ -75,7 +74,10 @@ final class PolicyCommand extends Noun {
         return get(account.path("policies", name));
     }
 
-    @Command(name = "attach", description = "Give a policy to a user, group or role.", mixinStandardHelpOptions = true)
+    @Command(
+            name = "attach",
+            description = "Attach a policy to a user, group or role.",
+            mixinStandardHelpOptions = true)
     int attach(
             @Parameters(paramLabel = "NAME") String name,
             @ArgGroup(multiplicity = "1") Holder holder,
@@ -86,7 +88,7 @@ final class PolicyCommand extends Noun {
 
     @Command(
             name = "detach",
-            description = "Take a policy away from a user, group or role.",
+            description = "Detach a policy from a user, group or role.",
             mixinStandardHelpOptions = true)
     int detach(
             @Parameters(paramLabel = "NAME") String name,
@@ -96,10 +98,7 @@ final class PolicyCommand extends Noun {
         return tell("DELETE", holder.path(account, name));
     }
 
-    @Command(
-            name = "delete",
-            description = "Delete a policy that is attached to nobody.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Delete a policy that is not attached.", mixinStandardHelpOptions = true)
     int delete(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
         return tell("DELETE", account.path("policies", name));
     }

@@ -10,15 +10,14 @@ final class PolicyOptions {
     @Option(
             names = "--large",
             paramLabel = "SCHEME",
-            description =
-                    "The scheme of large objects: replica-N or ec-K+M. Default: the one that the store is configured with")
+            description = "The scheme of large objects: replica-N or ec-K+M. Default: the store's configured scheme")
     private String large = "";
 
     @Option(
             names = "--small",
             paramLabel = "SCHEME",
             description =
-                    "The scheme of small objects. Default: copies that bear as many losses as --large, at most five")
+                    "The scheme of small objects. Default: enough copies to tolerate as many failures as --large, at most five")
     private String small = "";
 
     @Option(
@@ -31,13 +30,13 @@ final class PolicyOptions {
             names = "--across",
             paramLabel = "DOMAIN",
             description =
-                    "What may fail as a whole: site, rack, host, node or disk. Default: the widest that there are enough of")
+                    "The failure domain: site, rack, host, node or disk. Default: the widest of which there are enough")
     private String across = "";
 
     @Option(
             names = "--sites",
             paramLabel = "SITE[,SITE...]",
-            description = "Store the bytes of its objects in these sites alone. Default: in all")
+            description = "Store object data only in these sites. Default: all sites")
     private @Nullable String sites;
 
     /** The options as the fields of an admin request; the caller may add more. */

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 @Command(
         name = "profile",
         description =
-                "Profiles and switches: whose dialect of S3 the cluster, a tenant, an account or a bucket speaks.",
+                "Profiles and profile settings (switches): the S3 dialect of the cluster, a tenant, an account or a bucket.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class ProfileCommand extends Noun {
@@ -26,15 +26,15 @@ final class ProfileCommand extends Noun {
 
     /** The level that a command is about; the cluster if none is named. */
     static final class LevelOptions {
-        @Option(names = "--tenant", paramLabel = "NAME", description = "Of this tenant, and not of the cluster.")
+        @Option(names = "--tenant", paramLabel = "NAME", description = "For this tenant instead of the cluster.")
         @Nullable
         String tenant;
 
-        @Option(names = "--account", paramLabel = "NAME", description = "Of this account.")
+        @Option(names = "--account", paramLabel = "NAME", description = "For this account.")
         @Nullable
         String account;
 
-        @Option(names = "--bucket", paramLabel = "NAME", description = "Of this bucket.")
+        @Option(names = "--bucket", paramLabel = "NAME", description = "For this bucket.")
         @Nullable
         String bucket;
 
@@ -51,24 +51,25 @@ final class ProfileCommand extends Noun {
         }
     }
 
-    @Command(name = "list", description = "List the profiles that there are.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List profiles.", mixinStandardHelpOptions = true)
     int list() throws AdminFailure {
         return list("profiles", List.of("name", "version", "builtIn"));
     }
 
-    @Command(name = "switches", description = "List the switches that there are.", mixinStandardHelpOptions = true)
+    @Command(name = "switches", description = "List all profile settings.", mixinStandardHelpOptions = true)
     int switches() throws AdminFailure {
         return list("switches", List.of("name", "level", "guard", "defaultValue", "values"));
     }
 
     @Command(
             name = "show",
-            description = "Show what a profile sets, or what holds at a level and why.",
+            description = "Show a profile, or the settings in effect at a level and their origin.",
             mixinStandardHelpOptions = true)
     int show(
             @ArgGroup @Nullable LevelOptions level,
-            @Option(names = "--all", description = "Also the switches that have their defaults.") boolean all,
-            @Parameters(paramLabel = "PROFILE", arity = "0..1", description = "Such as nhn or nhn@1.") @Nullable
+            @Option(names = "--all", description = "Include settings that have their defaults.") boolean all,
+            @Parameters(paramLabel = "PROFILE", arity = "0..1", description = "A profile, such as nhn or nhn@1.")
+                    @Nullable
                     String profile)
             throws AdminFailure {
         if (profile != null && level != null) {
@@ -86,14 +87,14 @@ final class ProfileCommand extends Noun {
 
     @Command(
             name = "set",
-            description = "Give a level a profile, single switches, or both. What is not named stays.",
+            description = "Set a level's profile, individual settings, or both. Other settings are unchanged.",
             mixinStandardHelpOptions = true)
     int set(
             @ArgGroup @Nullable LevelOptions level,
             @Parameters(
                             paramLabel = "PROFILE|SWITCH=VALUE",
                             arity = "1..*",
-                            description = "Such as: qencode s3.checksums=ignore")
+                            description = "For example: qencode s3.checksums=ignore")
                     List<String> words)
             throws AdminFailure {
         return change("PATCH", document(words, PROFILE), level);
@@ -101,15 +102,15 @@ final class ProfileCommand extends Noun {
 
     @Command(
             name = "unset",
-            description = "Leave switches to the profile and the levels above again.",
+            description = "Unset settings, so that the profile and higher levels apply.",
             mixinStandardHelpOptions = true)
     int unset(
             @ArgGroup @Nullable LevelOptions level,
-            @Option(names = "--all", description = "The profile and all switches of this level.") boolean all,
+            @Option(names = "--all", description = "Unset the profile and all settings of this level.") boolean all,
             @Parameters(
                             paramLabel = "SWITCH",
                             arity = "0..*",
-                            description = "The word 'profile' takes the profile away.")
+                            description = "A setting, or 'profile' to unset the profile.")
                     @Nullable
                     List<String> names)
             throws AdminFailure {
@@ -130,7 +131,7 @@ final class ProfileCommand extends Noun {
 
     @Command(
             name = "define",
-            description = "Define a profile of your own, or its next version.",
+            description = "Define a custom profile, or its next version.",
             mixinStandardHelpOptions = true)
     int define(
             @Parameters(index = "0", paramLabel = "NAME") String name,
@@ -138,7 +139,7 @@ final class ProfileCommand extends Noun {
                             index = "1..*",
                             paramLabel = "BASE|SWITCH=VALUE",
                             arity = "1..*",
-                            description = "A profile to begin with, which may be the same one, and switches.")
+                            description = "A base profile, which may be the same one, and settings.")
                     List<String> words)
             throws AdminFailure {
         try (AdminClient client = admin.client()) {
@@ -149,7 +150,7 @@ final class ProfileCommand extends Noun {
 
     @Command(
             name = "retire",
-            description = "Offer a profile of your own no longer. Levels that have it keep it.",
+            description = "Retire a custom profile. Levels that use it keep it.",
             mixinStandardHelpOptions = true)
     int retire(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
         return tell("DELETE", "profiles", name);

@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 /** {@code coffer admin protection}. */
 @Command(
         name = "protection",
-        description = "Protection policies, which say how the data of buckets are copied or coded.",
+        description = "Protection policies, which define the replication or erasure coding of buckets.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class ProtectionCommand extends Noun {
@@ -22,7 +22,7 @@ final class ProtectionCommand extends Noun {
 
     @Command(
             name = "create",
-            description = "Define a policy. It never changes afterwards.",
+            description = "Create a policy. It cannot be changed later.",
             mixinStandardHelpOptions = true)
     int create(
             @Parameters(paramLabel = "NAME", description = "Letters, digits, hyphens and underscores.") String name,
@@ -69,7 +69,7 @@ final class ProtectionCommand extends Noun {
 
     @Command(
             name = "default",
-            description = "Set the policy of new buckets that name none, and print the defaults.",
+            description = "Set the default policy of new buckets, and print the defaults.",
             mixinStandardHelpOptions = true)
     int defaults(
             @Parameters(
@@ -84,7 +84,7 @@ final class ProtectionCommand extends Noun {
                             defaultValue = "",
                             description = "For this account only: its id or name.")
                     String account,
-            @Option(names = "--unset", description = "Take the default back.") boolean unset)
+            @Option(names = "--unset", description = "Remove the default.") boolean unset)
             throws AdminFailure {
         if (unset && name != null) {
             throw new AdminFailure("give either a policy's name or --unset, not both");
@@ -102,7 +102,7 @@ final class ProtectionCommand extends Noun {
 
     @Command(
             name = "delete",
-            description = "Delete a policy that no bucket and no default names.",
+            description = "Delete a policy that no bucket or default uses.",
             mixinStandardHelpOptions = true)
     int delete(@Parameters(paramLabel = "NAME", description = "A policy, or a scheme that is listed.") String name)
             throws AdminFailure {
@@ -111,7 +111,7 @@ final class ProtectionCommand extends Noun {
 
     @Command(
             name = "plan",
-            description = "Tell what a policy would give in this cluster: space, losses borne, durability.",
+            description = "Show a policy's capacity, failure tolerance and durability in this cluster.",
             mixinStandardHelpOptions = true)
     int plan(
             @Parameters(

@@ -11,13 +11,13 @@ import tools.jackson.databind.node.ObjectNode;
 /** {@code coffer admin repair}. */
 @Command(
         name = "repair",
-        description = "What brings redundancy back.",
+        description = "The repair of lost redundancy.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class RepairCommand extends Noun {
     @Command(
             name = "status",
-            description = "How whole the volumes are, how fast repair goes, when it will end, and what holds it up.",
+            description = "Show the health of volumes, and the rate, expected end and obstacles of repair.",
             mixinStandardHelpOptions = true)
     int status() throws AdminFailure {
         Map<String, List<String>> tables = new LinkedHashMap<>();

@@ -10,16 +10,16 @@ import picocli.CommandLine.Parameters;
 /** {@code coffer admin role}. */
 @Command(
         name = "role",
-        description = "Roles: rights that can be taken for a time.",
+        description = "Roles, which grant rights for the duration of a session.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class RoleCommand extends Noun {
-    @Command(name = "create", description = "Make a role.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a role.", mixinStandardHelpOptions = true)
     int create(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "FILE", description = "Its trust policy; - for standard input.") String file,
             @Mixin AccountOption account,
-            @Option(names = "--description", paramLabel = "D", defaultValue = "", description = "For people.")
+            @Option(names = "--description", paramLabel = "D", defaultValue = "", description = "A description.")
                     String description)
             throws AdminFailure {
         return send(
@@ -41,7 +41,7 @@ final class RoleCommand extends Noun {
 
     @Command(
             name = "revoke-sessions",
-            description = "End all sessions that a role has now.",
+            description = "Revoke all current sessions of a role.",
             mixinStandardHelpOptions = true)
     int revokeSessions(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
         return tell("POST", account.path("roles", name, "revoke-sessions"));

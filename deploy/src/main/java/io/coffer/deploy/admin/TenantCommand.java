@@ -9,14 +9,14 @@ import picocli.CommandLine.Parameters;
 /** {@code coffer admin tenant}. */
 @Command(
         name = "tenant",
-        description = "Tenants: sets of accounts that their own administrators look after.",
+        description = "Tenants: sets of accounts with their own administrators.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class TenantCommand extends Noun {
-    @Command(name = "create", description = "Make a tenant.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a tenant.", mixinStandardHelpOptions = true)
     int create(
             @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--description", paramLabel = "D", defaultValue = "", description = "For people.")
+            @Option(names = "--description", paramLabel = "D", defaultValue = "", description = "A description.")
                     String description)
             throws AdminFailure {
         return send("POST", given("name", name, "description", description), "tenants");
@@ -32,15 +32,15 @@ final class TenantCommand extends Noun {
         return get("tenants", name);
     }
 
-    @Command(name = "disable", description = "Refuse all keys of a tenant's accounts.", mixinStandardHelpOptions = true)
+    @Command(
+            name = "disable",
+            description = "Disable a tenant, so that all its keys are refused.",
+            mixinStandardHelpOptions = true)
     int disable(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
         return tell("POST", "tenants", name, "disable");
     }
 
-    @Command(
-            name = "enable",
-            description = "Accept the keys of a tenant's accounts again.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "enable", description = "Enable a disabled tenant.", mixinStandardHelpOptions = true)
     int enable(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
         return tell("POST", "tenants", name, "enable");
     }

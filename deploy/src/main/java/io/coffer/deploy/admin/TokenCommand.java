@@ -14,21 +14,21 @@ import tools.jackson.databind.JsonNode;
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class TokenCommand extends Noun {
-    @Command(name = "create", description = "Make a token and show it, this once.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a token. It is shown only once.", mixinStandardHelpOptions = true)
     int create(
             @Option(
                             names = "--role",
                             paramLabel = "ROLE",
                             required = true,
-                            description = "What the node will be: gateway, metaserver or dataserver.")
+                            description = "The node's role: gateway, metaserver or dataserver.")
                     String role,
             @Option(
                             names = "--ttl",
                             paramLabel = "TIME",
                             defaultValue = "1h",
-                            description = "How long it may be used. Default: ${DEFAULT-VALUE}")
+                            description = "How long the token is valid. Default: ${DEFAULT-VALUE}")
                     String ttl,
-            @Option(names = "--bare", description = "Print the token and nothing else, as node.token-file takes it.")
+            @Option(names = "--bare", description = "Print only the token, in the form that node.token-file expects.")
                     boolean bare)
             throws AdminFailure {
         try (AdminClient client = admin.client()) {
@@ -50,7 +50,7 @@ final class TokenCommand extends Noun {
         return 0;
     }
 
-    @Command(name = "delete", description = "Take a token back.", mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Revoke a token.", mixinStandardHelpOptions = true)
     int delete(@Parameters(paramLabel = "ID") String id) throws AdminFailure {
         try (AdminClient client = admin.client()) {
             client.tell("DELETE", "tokens", id);

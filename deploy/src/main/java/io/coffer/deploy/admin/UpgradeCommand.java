@@ -23,7 +23,7 @@ final class UpgradeCommand extends Noun {
     @Command(
             name = "check",
             description =
-                    "What would stand in the way of an upgrade to this release, and which changes affect the store. Exit code 1 if anything stands in the way.",
+                    "List the obstacles to an upgrade to this release, and the changes that affect the store. The exit code is 1 if there is an obstacle.",
             mixinStandardHelpOptions = true)
     int check() throws AdminFailure {
         ObjectNode check;
@@ -80,7 +80,7 @@ final class UpgradeCommand extends Noun {
 
     @Command(
             name = "status",
-            description = "The version of the cluster, and what it waits for to reach the next one.",
+            description = "Show the cluster version and the conditions for reaching the next one.",
             mixinStandardHelpOptions = true)
     int status() throws AdminFailure {
         try (AdminClient client = admin.client()) {
@@ -92,13 +92,13 @@ final class UpgradeCommand extends Noun {
     @Command(
             name = "finish",
             description =
-                    "Take the cluster to the newest version that all its nodes know. There is no way back to an earlier release.",
+                    "Raise the cluster version to the newest that all nodes support. A rollback is then impossible.",
             mixinStandardHelpOptions = true)
     int finish(
             @Option(
                             names = "--ignore-away",
                             description =
-                                    "Go on without dataservers that are away. They keep their disks, and need the new release to return.")
+                                    "Proceed without dataservers that are down. They keep their disks, and need the new release to rejoin.")
                     boolean ignoreAway)
             throws AdminFailure {
         try (AdminClient client = admin.client()) {

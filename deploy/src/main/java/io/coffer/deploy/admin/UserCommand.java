@@ -14,11 +14,11 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class UserCommand extends Noun {
-    @Command(name = "create", description = "Make a user, which has no rights yet.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a user without any rights.", mixinStandardHelpOptions = true)
     int create(
             @Parameters(paramLabel = "NAME") String name,
             @Mixin AccountOption account,
-            @Option(names = "--description", paramLabel = "D", defaultValue = "", description = "For people.")
+            @Option(names = "--description", paramLabel = "D", defaultValue = "", description = "A description.")
                     String description)
             throws AdminFailure {
         return send("POST", given("name", name, "description", description), account.path("users"));
@@ -27,7 +27,7 @@ final class UserCommand extends Noun {
     @Command(name = "list", description = "List users.", mixinStandardHelpOptions = true)
     int list(
             @Mixin AccountOption account,
-            @Option(names = "--operators", description = "Only those with an operator's role.") boolean operators)
+            @Option(names = "--operators", description = "Only users with an operator role.") boolean operators)
             throws AdminFailure {
         return listPages(
                 flag("operators", operators),
@@ -42,16 +42,13 @@ final class UserCommand extends Noun {
 
     @Command(
             name = "disable",
-            description = "Refuse the keys, sessions and password of a user.",
+            description = "Disable a user's keys, sessions and password.",
             mixinStandardHelpOptions = true)
     int disable(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
         return tell("POST", account.path("users", name, "disable"));
     }
 
-    @Command(
-            name = "enable",
-            description = "Accept the keys, sessions and password of a user again.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "enable", description = "Enable a disabled user.", mixinStandardHelpOptions = true)
     int enable(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
         return tell("POST", account.path("users", name, "enable"));
     }
@@ -74,9 +71,9 @@ final class UserCommand extends Noun {
             @Mixin AccountOption account,
             @Option(
                             names = "--change",
-                            description = "Read the present password first. That is how users change their own.")
+                            description = "Read the current password first, as users must to change their own.")
                     boolean change,
-            @Option(names = "--remove", description = "Take the password away.") boolean remove)
+            @Option(names = "--remove", description = "Remove the password.") boolean remove)
             throws AdminFailure {
         if (remove) {
             return tell("DELETE", account.path("users", name, "password"));
@@ -89,10 +86,7 @@ final class UserCommand extends Noun {
                 account.path("users", name, "password"));
     }
 
-    @Command(
-            name = "operator",
-            description = "Give a user an operator's role, or take it away.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "operator", description = "Set or remove a user's operator role.", mixinStandardHelpOptions = true)
     int operator(
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "ROLE", description = "full, operations, read-only, tenant-admin or none.")
@@ -113,7 +107,7 @@ final class UserCommand extends Noun {
                             defaultValue = "",
                             description = "A user of the directory's account.")
                     String name,
-            @Option(names = "--all", description = "All its enabled users.") boolean all)
+            @Option(names = "--all", description = "All enabled users of that account.") boolean all)
             throws AdminFailure {
         if (name.isEmpty() != all) {
             throw new AdminFailure("give either NAME or --all");
@@ -123,7 +117,7 @@ final class UserCommand extends Noun {
 
     @Command(
             name = "revoke-sessions",
-            description = "End all sessions that a user has now.",
+            description = "Revoke all current sessions of a user.",
             mixinStandardHelpOptions = true)
     int revokeSessions(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
         return tell("POST", account.path("users", name, "revoke-sessions"));

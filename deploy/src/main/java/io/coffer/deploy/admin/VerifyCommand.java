@@ -21,11 +21,11 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = "verify",
         description =
-                "Prove metadata and data against each other, and list the objects that are not whole. Deletes nothing.",
+                "Check metadata and data against each other, and list the objects that are not healthy. Deletes nothing.",
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
-            "0:Everything that was checked is whole.",
+            "0:Everything that was checked is healthy.",
             "1:The verification could not be finished.",
             "2:Wrong usage.",
             "3:Some objects are degraded; all can be read.",
@@ -55,10 +55,10 @@ final class VerifyCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "BUCKET[/PREFIX]",
-            description = "What to verify. Default: all buckets, and all disks for chunks that no object needs")
+            description = "The objects to verify. Default: all buckets, and all disks for orphan chunks")
     private @Nullable String target;
 
-    @Option(names = "--quick", description = "Only ask whether each chunk is there, without reading it.")
+    @Option(names = "--quick", description = "Only check that each chunk exists, without reading it.")
     private boolean quick;
 
     @Override

@@ -23,11 +23,11 @@ final class WebsiteCommand extends Noun {
     @Command(
             name = "check",
             description =
-                    "Show where a site is served, and what keeps visitors from seeing it. Ends with 1 if something does.",
+                    "Show a site's addresses and any problems that block visitors. The exit code is 1 if there are any.",
             mixinStandardHelpOptions = true)
     int check(
             @Parameters(paramLabel = "BUCKET") String bucket,
-            @Option(names = "--fix-types", description = "Give each file the content type that fits its name.")
+            @Option(names = "--fix-types", description = "Set each object's content type from its file name.")
                     boolean fix)
             throws AdminFailure {
         try (AdminClient client = admin.client()) {

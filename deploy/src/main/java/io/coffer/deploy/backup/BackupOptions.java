@@ -32,26 +32,25 @@ public final class BackupOptions {
     @Option(
             names = "--key-file",
             paramLabel = "FILE",
-            description = "A file with the passphrase, or any other secret, that the backups are encrypted with.")
+            description = "A file with the passphrase or other secret that encrypts the backups.")
     private @Nullable File keyFile;
 
     @Option(
             names = "--unencrypted",
-            description = "The backups are not encrypted: whoever can read them has all access keys and small objects.")
+            description = "Use unencrypted backups. Anyone who can read them has all access keys and small objects.")
     private boolean unencrypted;
 
     @Option(
             names = "--endpoint",
             paramLabel = "URL",
             description =
-                    "For s3://BUCKET/PREFIX: where S3 is. Default: AWS_ENDPOINT_URL. The keys are in AWS_ACCESS_KEY_ID and"
-                            + " AWS_SECRET_ACCESS_KEY, with AWS_SESSION_TOKEN if they are temporary; the region is in AWS_REGION or AWS_DEFAULT_REGION")
+                    "The S3 endpoint of s3://BUCKET/PREFIX. Default: AWS_ENDPOINT_URL. The keys are in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, with AWS_SESSION_TOKEN if they are temporary; the region is in AWS_REGION or AWS_DEFAULT_REGION")
     private @Nullable String endpoint;
 
     @Option(
             names = "--ca-file",
             paramLabel = "FILE",
-            description = "A PEM file with the authority of the endpoint's certificate. Default: AWS_CA_BUNDLE")
+            description = "A PEM file with the CA of the endpoint's certificate. Default: AWS_CA_BUNDLE")
     private @Nullable String caFile;
 
     /** The place that an operator names: a path is one on this host. */

@@ -17,7 +17,7 @@ public final class RestoreOptions {
             description = "The directory with the backups, or s3://BUCKET/PREFIX.")
     private String from = "";
 
-    @Option(names = "--backup", paramLabel = "ID", description = "Which one. Default: the newest")
+    @Option(names = "--backup", paramLabel = "ID", description = "The backup to restore. Default: the newest")
     private @Nullable String backup;
 
     @Mixin

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** {@code coffer bench}: exits with 1 if nothing succeeded or the server gave something wrong for right. */
 @Command(
         name = "bench",
-        description = "Load an S3 endpoint and tell how it does.",
+        description = "Benchmark an S3 endpoint.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class BenchCommand implements Callable<Integer> {
@@ -32,7 +32,7 @@ public final class BenchCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "put|get|mixed|list|delete", description = "What the clients do.")
+    @Parameters(paramLabel = "put|get|mixed|list|delete", description = "The workload.")
     @SuppressWarnings("NullAway.Init")
     private Workload workload;
 
@@ -40,7 +40,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--endpoint",
             paramLabel = "URL",
             defaultValue = "http://127.0.0.1:9000",
-            description = "Default: ${DEFAULT-VALUE}.")
+            description = "The S3 endpoint. Default: ${DEFAULT-VALUE}.")
     @SuppressWarnings("NullAway.Init")
     private String endpoint;
 
@@ -48,24 +48,27 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--bucket",
             paramLabel = "NAME",
             defaultValue = "coffer-bench",
-            description = "Created if missing. Default: ${DEFAULT-VALUE}.")
+            description = "The bucket, which is created if it is missing. Default: ${DEFAULT-VALUE}.")
     @SuppressWarnings("NullAway.Init")
     private String bucket;
 
-    @Option(names = "--access-key", paramLabel = "ID", description = "Or AWS_ACCESS_KEY_ID, or COFFER_ROOT_ACCESS_KEY.")
+    @Option(
+            names = "--access-key",
+            paramLabel = "ID",
+            description = "Default: AWS_ACCESS_KEY_ID or COFFER_ROOT_ACCESS_KEY.")
     private @Nullable String accessKey;
 
     @Option(
             names = "--secret-key",
             paramLabel = "SECRET",
-            description = "Or AWS_SECRET_ACCESS_KEY, or COFFER_ROOT_SECRET_KEY.")
+            description = "Default: AWS_SECRET_ACCESS_KEY or COFFER_ROOT_SECRET_KEY.")
     private @Nullable String secretKey;
 
     @Option(
             names = "--region",
             paramLabel = "NAME",
             defaultValue = "us-east-1",
-            description = "Default: ${DEFAULT-VALUE}.")
+            description = "The signing region. Default: ${DEFAULT-VALUE}.")
     @SuppressWarnings("NullAway.Init")
     private String region;
 
@@ -74,7 +77,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "SIZE",
             defaultValue = "64KiB",
             converter = Size.class,
-            description = "Of an object. Default: ${DEFAULT-VALUE}.")
+            description = "The object size. Default: ${DEFAULT-VALUE}.")
     @SuppressWarnings("NullAway.Init")
     private DataSize size;
 
@@ -90,7 +93,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "10s",
             converter = Time.class,
-            description = "Default: ${DEFAULT-VALUE}.")
+            description = "The length of the measurement. Default: ${DEFAULT-VALUE}.")
     @SuppressWarnings("NullAway.Init")
     private Duration duration;
 
@@ -99,7 +102,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "3s",
             converter = Time.class,
-            description = "Runs before anything counts; not for delete. Default: ${DEFAULT-VALUE}.")
+            description = "Unmeasured time at the start, except for delete. Default: ${DEFAULT-VALUE}.")
     @SuppressWarnings("NullAway.Init")
     private Duration warmup;
 
@@ -107,25 +110,25 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--operations",
             paramLabel = "N",
             defaultValue = "0",
-            description = "End after so many, even before the duration's end.")
+            description = "Stop after this many operations, even before the duration ends.")
     private long operations;
 
     @Option(
             names = "--objects",
             paramLabel = "N",
             defaultValue = "1000",
-            description = "How many keys there are. Default: ${DEFAULT-VALUE}.")
+            description = "The number of keys. Default: ${DEFAULT-VALUE}.")
     private int objects;
 
     @Option(
             names = "--prefix",
             paramLabel = "TEXT",
             defaultValue = "bench/",
-            description = "Of every key. Default: ${DEFAULT-VALUE}.")
+            description = "The prefix of every key. Default: ${DEFAULT-VALUE}.")
     @SuppressWarnings("NullAway.Init")
     private String prefix;
 
-    @Option(names = "--no-prepare", description = "Don't make the objects that get, mixed and delete need.")
+    @Option(names = "--no-prepare", description = "Do not create the objects that get, mixed and delete need.")
     private boolean noPrepare;
 
     @Option(
@@ -149,7 +152,7 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Keys per page of list. Default: ${DEFAULT-VALUE}.")
     private int pageSize;
 
-    @Option(names = "--delimiter", paramLabel = "TEXT", defaultValue = "", description = "Of list.")
+    @Option(names = "--delimiter", paramLabel = "TEXT", defaultValue = "", description = "The delimiter of list.")
     @SuppressWarnings("NullAway.Init")
     private String delimiter;
 
@@ -159,16 +162,16 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--sign-payload", description = "Hash bodies into the signature instead of UNSIGNED-PAYLOAD.")
     private boolean signPayload;
 
-    @Option(names = "--no-keepalive", description = "A connection per request.")
+    @Option(names = "--no-keepalive", description = "Open a connection for each request.")
     private boolean noKeepAlive;
 
-    @Option(names = "--insecure", description = "Take any certificate.")
+    @Option(names = "--insecure", description = "Accept any certificate.")
     private boolean insecure;
 
     @Option(
             names = "--server-pid",
             paramLabel = "PID",
-            description = "Tell that process' CPU time per operation and its memory, too.")
+            description = "Also report this process's memory and CPU time per operation.")
     private @Nullable Long serverPid;
 
     @Option(names = "--json", description = "Print the result as JSON.")

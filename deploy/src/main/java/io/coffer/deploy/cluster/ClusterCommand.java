@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** {@code coffer cluster}: separate processes on this host, the same way a rack runs them. */
 @Command(
         name = "cluster",
-        description = "Run a cluster of separate processes on this host, to try it and to test.",
+        description = "Run a cluster of separate processes on this host, for trials and tests.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 public final class ClusterCommand implements Callable<Integer> {
@@ -50,7 +50,7 @@ public final class ClusterCommand implements Callable<Integer> {
             paramLabel = "DIR",
             scope = ScopeType.INHERIT,
             defaultValue = "cluster",
-            description = "Where everything is kept. Default: cluster")
+            description = "The cluster's directory. Default: cluster")
     private String dir = "cluster";
 
     @Override
@@ -60,39 +60,40 @@ public final class ClusterCommand implements Callable<Integer> {
 
     @Command(
             name = "start",
-            description = "Start it, founding it if there is none; returns when every process is ready.",
+            description = "Start the cluster, creating it if necessary, and wait until it is ready.",
             mixinStandardHelpOptions = true)
     int start(
             @Option(
                             names = "--metaservers",
                             paramLabel = "N",
                             defaultValue = "3",
-                            description = "Of a new cluster. Default: 3")
+                            description = "Their number in a new cluster. Default: 3")
                     int metaservers,
             @Option(
                             names = "--dataservers",
                             paramLabel = "N",
                             defaultValue = "4",
-                            description = "Of a new cluster. Default: 4")
+                            description = "Their number in a new cluster. Default: 4")
                     int dataservers,
             @Option(
                             names = "--gateways",
                             paramLabel = "N",
                             defaultValue = "1",
-                            description = "Of a new cluster. Default: 1")
+                            description = "Their number in a new cluster. Default: 1")
                     int gateways,
             @Option(
                             names = "--s3-port",
                             paramLabel = "PORT",
                             defaultValue = "9000",
-                            description = "The first gateway's; its admin interface has the next. Default: 9000")
+                            description =
+                                    "The first gateway's S3 port; its admin API uses the next port. Default: 9000")
                     int s3Port,
             @Option(
                             names = "--protection",
                             paramLabel = "SCHEME",
                             defaultValue = "",
                             description =
-                                    "Of a new cluster: replica-N or ec-K+M. Default: a copy on each of up to three dataservers, ec-4+2 from eight")
+                                    "The scheme of a new cluster: replica-N or ec-K+M. Default: a copy on each of up to three dataservers, or ec-4+2 with eight or more")
                     String protection) {
         for (int count : List.of(metaservers, dataservers, gateways)) {
             if (count < 1 || count > MAX_PROCESSES) {
@@ -154,7 +155,7 @@ public final class ClusterCommand implements Callable<Integer> {
 
     @Command(
             name = "status",
-            description = "One line for each process: name, role, address, pid, state.",
+            description = "Show each process's name, role, address, pid and state.",
             mixinStandardHelpOptions = true)
     int status(@Option(names = "--json", description = "Print JSON.") boolean json) {
         return with(LocalCluster::look, cluster -> {
@@ -166,7 +167,7 @@ public final class ClusterCommand implements Callable<Integer> {
         });
     }
 
-    @Command(name = "stop", description = "Stop every process in good order.", mixinStandardHelpOptions = true)
+    @Command(name = "stop", description = "Stop every process gracefully.", mixinStandardHelpOptions = true)
     int stop() {
         return with(LocalCluster::stop);
     }
@@ -178,7 +179,7 @@ public final class ClusterCommand implements Callable<Integer> {
 
     @Command(
             name = "restart",
-            description = "Stop a process, if it runs, and start it; returns when it is ready.",
+            description = "Restart or start a process, and wait until it is ready.",
             mixinStandardHelpOptions = true)
     int restart(@Parameters(paramLabel = "NODE") String node) {
         return with(cluster -> cluster.restart(node, System.getenv()));
@@ -186,11 +187,9 @@ public final class ClusterCommand implements Callable<Integer> {
 
     @Command(
             name = "add",
-            description = "Add a process to the running cluster; returns when it is ready.",
+            description = "Add a process to the running cluster, and wait until it is ready.",
             mixinStandardHelpOptions = true)
-    int add(
-            @Parameters(paramLabel = "ROLE", description = "metaserver, dataserver or gateway: what it will be.")
-                    Node.Role role) {
+    int add(@Parameters(paramLabel = "ROLE", description = "metaserver, dataserver or gateway.") Node.Role role) {
         return with(cluster -> {
             ClusterNode added = cluster.add(role, System.getenv());
             print(cluster.status().stream()
@@ -201,7 +200,7 @@ public final class ClusterCommand implements Callable<Integer> {
 
     @Command(
             name = "remove",
-            description = "Move what a process has to others, and take it out of the cluster, for good.",
+            description = "Move a process's data to others, and remove it from the cluster permanently.",
             mixinStandardHelpOptions = true)
     int remove(@Parameters(paramLabel = "NODE") String node) {
         return with(cluster -> {
@@ -213,8 +212,7 @@ public final class ClusterCommand implements Callable<Integer> {
 
     @Command(
             name = "restore",
-            description =
-                    "Bring the metadata back from a backup after the metaservers have lost them, and start the cluster.",
+            description = "Restore lost metadata from a backup, and start the cluster.",
             mixinStandardHelpOptions = true)
     int restore(@Mixin RestoreOptions from) {
         return with(cluster -> {

@@ -7,12 +7,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The configuration of {@code coffer dataserver}. docs/deploy/configure.md explains each key.
+ * The configuration of {@code coffer dataserver}. docs/reference/configuration.md is generated from the parameter comments of this record and its
+ * sections.
  *
  * @param disks one directory for each disk
- * @param chunks for gateways, metaservers and the other dataservers
- * @param scrubPeriod in which everything is read once
- * @param crossCheckPeriod in which what should be here is compared with the other members once
+ * @param chunks the listener for chunk requests from all other nodes
+ * @param scrubPeriod the period in which every stored byte is read and checked once
+ * @param crossCheckPeriod the period in which the chunk lists of each volume's members are compared once
  */
 public record DataserverConfig(
         NodeConfig node,
@@ -43,9 +44,10 @@ public record DataserverConfig(
     }
 
     /**
-     * What it may take to bring its disks up to what the others have.
+     * The resources that repair may use.
      *
-     * @param bandwidth bytes per second that are read while repair yields to clients
+     * @param bandwidth the bytes per second that repair may read for this node while clients are active. Rebuilding one byte of {@code ec-4+2} reads four.
+     *     There is no limit while a volume's nodes are idle, or while the volume tolerates no further failure
      */
     public record Repair(DataSize bandwidth) {
         public Repair() {

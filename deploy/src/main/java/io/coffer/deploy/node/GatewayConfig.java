@@ -14,11 +14,12 @@ import io.coffer.gateway.core.switches.Switches;
 import java.time.Duration;
 
 /**
- * The configuration of {@code coffer gateway}. docs/deploy/configure.md explains each key.
+ * The configuration of {@code coffer gateway}. docs/reference/configuration.md is generated from the parameter comments of this record and its sections.
  *
- * @param advertise the name or address under which S3 is reached, for the cluster map; empty as for {@link Listen}
- * @param readFiles whether chunks of dataservers on the same host are read out of their files where that is possible
- * @param inlineLimit bodies up to this are kept in metadata
+ * @param advertise the gateway's host in the cluster map, without a port. Empty means the host of {@code s3.address}, or the machine's name if all
+ *     interfaces are bound
+ * @param readFiles whether chunks of dataservers on the same host are read directly from their files where possible
+ * @param inlineLimit the size up to which objects are stored in the metadata; at most 128 KiB
  */
 public record GatewayConfig(
         NodeConfig node,
@@ -67,9 +68,9 @@ public record GatewayConfig(
     }
 
     /**
-     * How it ends.
+     * The graceful shutdown.
      *
-     * @param drain how long it goes on serving while it says that it isn't ready: until load balancers have noticed
+     * @param drain how long the gateway keeps serving after SIGTERM while {@code /readyz} returns 503. Make it longer than a load balancer takes to notice
      */
     public record Shutdown(Duration drain) {
         public Shutdown() {

@@ -5,11 +5,10 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 
 /**
- * Where a process listens for the others.
+ * A listener for the other nodes.
  *
- * @param address {@code HOST:PORT} to bind; host {@code 0.0.0.0} for every address of the machine
- * @param advertise the name or address under which the others reach it; empty for the bound one, or this machine's name when it is bound
- *     to all
+ * @param address the address to bind; the host {@code 0.0.0.0} means all interfaces
+ * @param advertise the host by which other nodes reach it, without a port. Empty means the bound host, or the machine's name if all interfaces are bound
  */
 public record Listen(HostPort address, String advertise) {
     public Listen {

@@ -16,12 +16,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The configuration of {@code coffer metaserver}. docs/deploy/configure.md explains each key.
+ * The configuration of {@code coffer metaserver}. docs/reference/configuration.md is generated from the parameter comments of this record and its
+ * sections.
  *
- * @param initialize whether this one founds the cluster, if it has none yet; exactly one of the first metaservers
- * @param rpc for gateways, dataservers and the other metaservers
- * @param raft for the Raft groups of the other metaservers
- * @param scrubPeriod in which all metadata are read once
+ * @param initialize whether this metaserver founds the cluster if it belongs to none yet. Set it on exactly one
+ * @param rpc the listener for calls from all other nodes
+ * @param raft the listener for Raft traffic between metaservers
+ * @param scrubPeriod the period in which all metadata are read and checked once
  */
 public record MetaserverConfig(
         NodeConfig node,
@@ -68,10 +69,10 @@ public record MetaserverConfig(
     }
 
     /**
-     * What a cluster is founded with; without effect afterwards.
+     * The settings with which a cluster is founded. They have no effect afterwards.
      *
-     * @param protection the scheme of buckets that have no protection policy of their own
-     * @param bucketGroups Raft groups that share the buckets
+     * @param protection the scheme of buckets without a protection policy. It is read only when the cluster is founded. See docs/concepts/protection.md
+     * @param bucketGroups the number of Raft groups that share the buckets, 1 to 64. It is read only when the cluster is founded
      */
     public record Founding(String protection, int bucketGroups) {
         private static final int MAX_BUCKET_GROUPS = 64;
@@ -89,9 +90,9 @@ public record MetaserverConfig(
     }
 
     /**
-     * When a silent process counts as away.
+     * The detection of failed nodes.
      *
-     * @param lostAfter its data are rebuilt elsewhere from then on
+     * @param lostAfter how long a node may be silent before its data are rebuilt elsewhere; at least {@code 10s}
      */
     public record Liveness(Duration lostAfter) {
         public Liveness() {
@@ -108,8 +109,8 @@ public record MetaserverConfig(
     /**
      * Memory outside the heap.
      *
-     * @param cache for metadata blocks and bodies of small objects
-     * @param writeBuffer the part of it for rows that are not on disk yet
+     * @param cache memory outside the heap for metadata blocks and the bodies of small objects
+     * @param writeBuffer the part of {@code memory.cache} for rows that are not yet flushed to table files
      */
     public record Memory(DataSize cache, DataSize writeBuffer) {
         public Memory() {

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Who a process is and how it finds its cluster.
+ * A node's identity, and the way to its cluster.
  *
- * @param name what people call it; unique in the cluster
- * @param location failure-domain path {@code site/rack/host}; processes of one host share it
- * @param directory where its identity is kept, and a metaserver's metadata
- * @param metaservers addresses of some of the cluster's metaservers, to begin with
- * @param token with which it joins, at its first start
- * @param tokenFile a file that holds the token instead
+ * @param name the node's name, which is unique in the cluster: 1 to 63 letters, digits, dots and hyphens
+ * @param location the node's failure domains, which all processes of a host share. Copies are spread over the widest level that has enough domains
+ * @param directory the directory for the node's certificate and keys, and for a metaserver's metadata
+ * @param metaservers the addresses of some of the cluster's metaservers
+ * @param token the one-time token with which the node joins at its first start. See docs/deploy/join.md
+ * @param tokenFile a file with the token, instead of {@code token}
  */
 public record NodeConfig(
         String name, String location, String directory, List<HostPort> metaservers, String token, String tokenFile) {

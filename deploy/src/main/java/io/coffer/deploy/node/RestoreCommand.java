@@ -31,8 +31,7 @@ import picocli.CommandLine.Spec;
 /** {@code coffer restore}: brings the metadata of a store back that has lost them. */
 @Command(
         name = "restore",
-        description =
-                "Brings back the metadata of a store or cluster that has lost them, from a backup, over the disks that are left.",
+        description = "Restore the lost metadata of a store or cluster from a backup, using the surviving disks.",
         mixinStandardHelpOptions = true)
 public final class RestoreCommand implements Callable<Integer> {
     @Spec
@@ -47,14 +46,14 @@ public final class RestoreCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "DIR",
             description =
-                    "The directories of the store, as 'coffer server' gets them; empty ones in the place of lost disks.")
+                    "The store's directories, as given to 'coffer server', with empty ones in place of lost disks.")
     private List<String> directories = List.of();
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
             description =
-                    "In the place of DIR: the configuration of the metaserver that gets a cluster's metadata, or of the store.")
+                    "Instead of DIR: the configuration of the store, or of the metaserver that receives a cluster's metadata.")
     private @Nullable String config;
 
     @Option(

@@ -33,7 +33,7 @@ public final class RoleCommands {
         @Option(
                 names = "--config",
                 paramLabel = "FILE",
-                description = "A configuration file (YAML). Variables of the environment override it.")
+                description = "A configuration file (YAML). Environment variables override it.")
         private @Nullable String file;
 
         Role(Class<C> type) {
@@ -80,7 +80,7 @@ public final class RoleCommands {
     /** {@code coffer metaserver}. */
     @Command(
             name = "metaserver",
-            description = "Runs a metaserver of a cluster. Prints a line that begins with 'ready' when it can serve.",
+            description = "Run a metaserver of a cluster. It prints a line that begins with 'ready' when it can serve.",
             mixinStandardHelpOptions = true)
     public static final class Metaserver extends Role<MetaserverConfig> {
         public Metaserver() {
@@ -103,7 +103,7 @@ public final class RoleCommands {
     /** {@code coffer dataserver}. */
     @Command(
             name = "dataserver",
-            description = "Runs a dataserver of a cluster. Prints a line that begins with 'ready' when it can serve.",
+            description = "Run a dataserver of a cluster. It prints a line that begins with 'ready' when it can serve.",
             mixinStandardHelpOptions = true)
     public static final class Dataserver extends Role<DataserverConfig> {
         public Dataserver() {
@@ -120,7 +120,7 @@ public final class RoleCommands {
     /** {@code coffer gateway}. */
     @Command(
             name = "gateway",
-            description = "Runs a gateway of a cluster. Prints a line that begins with 'ready' when it can serve.",
+            description = "Run a gateway of a cluster. It prints a line that begins with 'ready' when it can serve.",
             mixinStandardHelpOptions = true)
     public static final class Gateway extends Role<GatewayConfig> {
         public Gateway() {

@@ -29,7 +29,9 @@ final class AccessLogFigures {
                     LogLedger::diskBytes));
 
     static final List<Figure<Long>> DROPPED = List.of(Figure.counter(
-            "coffer.access.log.dropped", "Lines of access logs that will never be delivered", Long::doubleValue));
+            "coffer.access.log.dropped",
+            "Lines that will never be delivered: full, refused by the target, or unreadable",
+            Long::doubleValue));
 
     private AccessLogFigures() {}
 

@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Where the audit log goes. Every destination that is configured gets every record.
+ * The destinations of the audit log. Each configured destination gets every record.
  *
- * @param refusalsPerMinute the most refusals that are recorded in a minute, counted separately for known senders and for strangers
+ * @param refusalsPerMinute the limit of refusals recorded per minute, counted separately for authenticated and other senders. See
+ *     docs/operate/audit.md#when-records-are-dropped
  */
 public record AuditConfig(File file, Syslog syslog, Webhook webhook, int refusalsPerMinute) {
     public AuditConfig() {
@@ -25,11 +26,12 @@ public record AuditConfig(File file, Syslog syslog, Webhook webhook, int refusal
     }
 
     /**
-     * Files that are rotated: one series for changes and one for refusals.
+     * Rotated files, in separate series.
      *
-     * @param directory empty for one inside the directory of the store or node
-     * @param maxSize of one file
-     * @param keep how many full files of each series are kept
+     * @param enabled whether the audit log is written to files. See docs/operate/audit.md#files
+     * @param directory the directory of the files, which each process needs for itself. Empty means one inside the directory of the store or node
+     * @param maxSize the size at which a file is rotated; at least 64 KiB
+     * @param keep the number of rotated files that are kept of each series
      */
     public record File(boolean enabled, String directory, DataSize maxSize, int keep) {
         private static final DataSize MIN_SIZE = DataSize.parse("64 KiB");
@@ -48,10 +50,11 @@ public record AuditConfig(File file, Syslog syslog, Webhook webhook, int refusal
     /**
      * A syslog server.
      *
-     * @param address {@code udp://}, {@code tcp://} or {@code tls://}, a host and perhaps a port; empty for none
-     * @param caFile the authorities of its certificate; empty for those of the Java runtime
-     * @param certificate the chain that is shown to a server that asks for one, in PEM; empty for none
-     * @param key its private key, in PEM
+     * @param address a syslog server for the audit log: {@code udp://}, {@code tcp://} or {@code tls://}, a host and an optional port. See
+     *     docs/operate/audit.md#syslog
+     * @param caFile a PEM file of trusted CAs; empty for those of the Java runtime
+     * @param certificate a PEM file with a client certificate chain, for a server that requires one
+     * @param key a PEM file with that certificate's private key
      */
     public record Syslog(String address, String caFile, String certificate, String key) {
         public Syslog() {
@@ -81,11 +84,11 @@ public record AuditConfig(File file, Syslog syslog, Webhook webhook, int refusal
     /**
      * A web server to which records are posted.
      *
-     * @param url empty for none
-     * @param token for the header {@code Authorization}; meant for a variable of the environment
-     * @param tokenFile a file that holds the token instead, read for each call
-     * @param caFile the authorities of its certificate; empty for those of the Java runtime
-     * @param timeout of one call
+     * @param url the URL to which audit records are posted. See docs/operate/audit.md#a-webhook
+     * @param token the token for the {@code Authorization} header. Set it through the variable
+     * @param tokenFile a file with the token, instead of {@code token}. It is read for each call
+     * @param caFile a PEM file of trusted CAs; empty for those of the Java runtime
+     * @param timeout the timeout of one call
      */
     public record Webhook(String url, String token, String tokenFile, String caFile, Duration timeout) {
         public Webhook() {

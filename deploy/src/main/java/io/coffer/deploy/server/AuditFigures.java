@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /** What the audit log tells of each of its destinations. */
 final class AuditFigures {
     static final List<Figure<Destination>> DESTINATION = List.of(
-            Figure.counter("coffer.audit.written", "Records that the destination has taken", Destination::written),
+            Figure.counter("coffer.audit.written", "Records that the destination has accepted", Destination::written),
             Figure.gauge("coffer.audit.waiting", "Records that wait for the destination", Destination::waiting),
             Figure.counter("coffer.audit.failures", "Attempts to deliver records that failed", Destination::failures));
 

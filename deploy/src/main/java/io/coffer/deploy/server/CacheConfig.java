@@ -7,7 +7,10 @@ import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 /**
  * The cache of delivery hosts and websites.
  *
- * @param directory empty for a cache in memory alone
+ * @param memory the limit of memory outside the heap for the cache of delivery hosts and websites; {@code 0 B} disables the cache. See
+ *     docs/use/delivery.md#the-cache
+ * @param directory the directory in which that cache keeps objects on disk; empty to cache in memory only
+ * @param disk the limit of disk space in that directory
  */
 public record CacheConfig(DataSize memory, String directory, DataSize disk) {
     public CacheConfig() {

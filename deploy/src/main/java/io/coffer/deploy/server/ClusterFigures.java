@@ -15,26 +15,27 @@ import java.util.function.Supplier;
 
 /** What the cluster map tells of the cluster. */
 final class ClusterFigures {
-    static final List<Figure<ClusterMap>> MAP = List.of(
-            Figure.gauge("coffer.map.revision", "Of the cluster map as this process knows it", ClusterMap::revision));
+    static final List<Figure<ClusterMap>> MAP = List.of(Figure.gauge(
+            "coffer.map.revision", "The revision of the cluster map in this process", ClusterMap::revision));
 
     static final List<Figure<RepairStatus>> REPAIR = List.of(
-            Figure.gauge(
-                    "coffer.members.behind", "Members of volumes that lack something", RepairStatus::membersBehind),
+            Figure.gauge("coffer.members.behind", "Volume members that lack chunks", RepairStatus::membersBehind),
             Figure.gauge(
                     "coffer.members.gone",
-                    "Members on nodes or disks that aren't expected back",
+                    "Volume members on nodes or disks that are not expected back",
                     RepairStatus::membersGone));
 
-    static final List<Figure<Integer>> VOLUMES =
-            List.of(Figure.gauge("coffer.volumes", "Volumes, by how whole they are", Integer::doubleValue));
+    static final List<Figure<Integer>> VOLUMES = List.of(Figure.gauge(
+            "coffer.volumes",
+            "Volumes by state: whole (healthy), degraded, at_risk or unavailable",
+            Integer::doubleValue));
 
     static final List<Figure<Integer>> NODES =
-            List.of(Figure.gauge("coffer.nodes", "Processes of the cluster, by role and state", Integer::doubleValue));
+            List.of(Figure.gauge("coffer.nodes", "Nodes by role and state: up, down or lost", Integer::doubleValue));
 
     static final List<Figure<Duration>> SILENCE = List.of(Figure.gauge(
             "coffer.heartbeat.age.seconds",
-            "Since a process was last heard; on the leader of the system group alone",
+            "Time since a node's last heartbeat; only on the leader of the system group",
             silent -> Math.max(0, silent.toMillis()) / 1000.0));
 
     private final Supplier<ClusterMap> map;

@@ -22,7 +22,7 @@ final class DataFigures {
                     disk -> disk.status().totalBytes()),
             Figure.gauge(
                     "coffer.disk.free.bytes",
-                    "Room for chunks",
+                    "Free space for chunks",
                     disk -> disk.status().freeBytes()),
             Figure.gauge(
                     "coffer.disk.live.bytes",
@@ -58,7 +58,7 @@ final class DataFigures {
                     disk -> disk.counters().scrubbedBytes()),
             Figure.counter(
                     "coffer.disk.compacted.bytes",
-                    "Bytes moved to give space back",
+                    "Bytes moved by compaction",
                     disk -> disk.counters().movedBytes()));
 
     static final List<Figure<DataServerStats>> MEMORY = List.of(
@@ -66,7 +66,7 @@ final class DataFigures {
                     "coffer.index.memory.bytes", "Memory of the disks' indexes", DataServerStats::indexMemoryBytes),
             Figure.gauge(
                     "coffer.chunk.buffer.bytes",
-                    "Memory allocated for chunks on their way",
+                    "Memory allocated for chunks in transit",
                     DataServerStats::bufferBytes),
             Figure.gauge(
                     "coffer.disks.unopened",
@@ -88,11 +88,11 @@ final class DataFigures {
                     repair -> repair.done().failed()),
             Figure.gauge(
                     "coffer.catchup.members.behind",
-                    "Members on this node that lack something",
+                    "Volume members on this node that lack chunks",
                     RepairEngine::waitingMembers),
             Figure.gauge(
                     "coffer.catchup.left.bytes",
-                    "What the members that are being brought up still lack; NaN while nobody has counted",
+                    "Bytes that resynchronising members still lack; NaN until they are counted",
                     DataFigures::left),
             Figure.counter(
                     "coffer.catchup.copied.bytes",
@@ -100,15 +100,15 @@ final class DataFigures {
                     repair -> repair.done().copiedBytes()),
             Figure.counter(
                     "coffer.catchup.members.done",
-                    "Members that were brought up",
+                    "Volume members that were resynchronised",
                     repair -> repair.done().finished()),
             Figure.counter(
                     "coffer.catchup.postponed",
-                    "Attempts to bring a member up that have to be made again",
+                    "Resynchronisations that must be retried",
                     repair -> repair.done().postponed()),
             Figure.counter(
                     "coffer.crosscheck.members",
-                    "Members that were compared with others that should have the same",
+                    "Volume members that were compared with their peers",
                     repair -> repair.done().crossChecked()),
             Figure.counter(
                     "coffer.crosscheck.missing",
@@ -117,21 +117,25 @@ final class DataFigures {
 
     static final List<Figure<ChunkServer.Load>> CHUNK_SERVER = List.of(
             Figure.gauge("coffer.chunks.connections", "Connections of callers", ChunkServer.Load::connections),
-            Figure.gauge("coffer.chunks.streams", "Requests under way", ChunkServer.Load::streams),
+            Figure.gauge("coffer.chunks.streams", "Requests in progress", ChunkServer.Load::streams),
             Figure.gauge(
                     "coffer.chunks.write.budget.used.bytes",
-                    "Memory set aside for writes",
+                    "Memory reserved for writes",
                     ChunkServer.Load::writeBytes),
-            Figure.gauge("coffer.chunks.write.budget.bytes", "Its bound", ChunkServer.Load::maxWriteBytes),
+            Figure.gauge(
+                    "coffer.chunks.write.budget.bytes",
+                    "The limit of memory for writes",
+                    ChunkServer.Load::maxWriteBytes),
             Figure.gauge(
                     "coffer.chunks.read.budget.used.bytes",
                     "Bytes read that are on their way to callers",
                     ChunkServer.Load::readBytes),
-            Figure.gauge("coffer.chunks.read.budget.bytes", "Their bound", ChunkServer.Load::maxReadBytes),
-            Figure.counter("coffer.chunks.requests", "Requests taken", ChunkServer.Load::requests),
+            Figure.gauge(
+                    "coffer.chunks.read.budget.bytes", "The limit of memory for reads", ChunkServer.Load::maxReadBytes),
+            Figure.counter("coffer.chunks.requests", "Requests accepted", ChunkServer.Load::requests),
             Figure.counter(
                     "coffer.chunks.turned.away",
-                    "Requests refused because there was too much to do, or at a stop",
+                    "Requests refused during overload or shutdown",
                     ChunkServer.Load::turnedAway));
 
     private final DataServer data;

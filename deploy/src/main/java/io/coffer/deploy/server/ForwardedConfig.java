@@ -6,10 +6,10 @@ import io.coffer.gateway.core.http.ForwardingProxies;
 import java.util.List;
 
 /**
- * The proxies that name their visitors in headers.
+ * The proxies that report their clients in headers.
  *
- * @param from their addresses and ranges
- * @param header the one that they write
+ * @param from addresses and ranges of proxies that report their clients in headers. See docs/deploy/hosts.md#behind-a-proxy
+ * @param header the header that those proxies write: {@code x-forwarded-for} (with {@code X-Forwarded-Proto}) or {@code forwarded}
  */
 public record ForwardedConfig(List<String> from, ForwardedHeader header) {
     public ForwardedConfig() {

@@ -22,7 +22,7 @@ final class GatewayFigures {
                     Gateway.Figures::availableRequests),
             Figure.counter(
                     "coffer.reads.hedged",
-                    "Reads of which another copy was asked because the first was slow",
+                    "Reads that also went to another copy because the first was slow",
                     Gateway.Figures::hedgedReads),
             Figure.counter(
                     "coffer.reads.copies.failed", "Copies that could not be read", Gateway.Figures::failedCopies),
@@ -32,11 +32,11 @@ final class GatewayFigures {
                     Gateway.Figures::rebuiltBytes),
             Figure.counter(
                     "coffer.compression.plain.bytes",
-                    "Bytes of clients that were stored compressed",
+                    "The original size of data that were stored compressed",
                     figures -> figures.compression().plainBytes()),
             Figure.counter(
                     "coffer.compression.stored.bytes",
-                    "What those bytes were compressed to",
+                    "The size of the same data after compression",
                     figures -> figures.compression().storedBytes()),
             Figure.counter(
                     "coffer.compression.incompressible.bytes",
@@ -52,41 +52,41 @@ final class GatewayFigures {
                     figures -> figures.compression().heldBytes()),
             Figure.counter(
                     "coffer.writes.standins",
-                    "Extents kept as copies because no coded volume took them",
+                    "Extents temporarily replicated because no erasure-coded volume accepted them",
                     Gateway.Figures::standIns),
             Figure.counter(
                     "coffer.standins.coded.bytes",
-                    "Bytes of such extents that were coded later",
+                    "Bytes of temporarily replicated extents that were later erasure-coded",
                     Gateway.Figures::codedStandInBytes),
             Figure.counter(
-                    "coffer.writes.degraded", "Extents that count without a member", Gateway.Figures::degradedWrites),
+                    "coffer.writes.degraded",
+                    "Extents acknowledged without one of their volume members",
+                    Gateway.Figures::degradedWrites),
             Figure.counter(
                     "coffer.writes.rerouted",
                     "Extents written again to another volume because a member failed",
                     Gateway.Figures::reroutedWrites),
             Figure.counter(
                     "coffer.metadata.calls.repeated",
-                    "Calls to metadata groups that were made again",
+                    "Calls to metadata groups that were retried",
                     Gateway.Figures::metadataRepeats),
             Figure.counter(
                     "coffer.metadata.calls.given.up",
                     "Calls to metadata groups that were given up",
                     Gateway.Figures::metadataUnanswered),
             Figure.counter(
-                    "coffer.rewrap.rows",
-                    "Rows looked at for data keys to be wrapped anew",
-                    Gateway.Figures::rewrapScanned),
+                    "coffer.rewrap.rows", "Rows scanned for data keys to rewrap", Gateway.Figures::rewrapScanned),
             Figure.counter(
                     "coffer.rewrap.seals",
-                    "Wrapped data keys replaced by ones of a newer version of their key",
+                    "Data keys rewrapped with a newer key version",
                     Gateway.Figures::rewrapRenewed),
             Figure.gauge(
                     "coffer.root.key.usable",
-                    "1 while the root key can be used, as of the last look, else 0",
+                    "1 if the root key was usable at the last check, else 0",
                     figures -> figures.rootKeyUsable() ? 1 : 0),
             Figure.gauge(
                     "coffer.vault.token.left.seconds",
-                    "How long Vault's token still lives; NaN where none ends",
+                    "The remaining lifetime of the Vault token; NaN if it does not expire",
                     Gateway.Figures::tokenSeconds));
 
     static final List<Figure<ObjectCache.Figures>> CACHE = List.of(
@@ -104,8 +104,11 @@ final class GatewayFigures {
                     "Times that the cache's disk failed, hung or gave a damaged block",
                     ObjectCache.Figures::diskFailures),
             Figure.gauge(
-                    "coffer.cache.memory.bytes", "What the cache holds in memory", ObjectCache.Figures::memoryBytes),
-            Figure.gauge("coffer.cache.disk.bytes", "What the cache holds on disk", ObjectCache.Figures::diskBytes));
+                    "coffer.cache.memory.bytes",
+                    "Bytes that the cache holds in memory",
+                    ObjectCache.Figures::memoryBytes),
+            Figure.gauge(
+                    "coffer.cache.disk.bytes", "Bytes that the cache holds on disk", ObjectCache.Figures::diskBytes));
 
     static final List<Figure<RemoteChunkStores>> CHUNKS = List.of(Figure.counter(
             "coffer.reads.file.bytes",
@@ -119,22 +122,22 @@ final class GatewayFigures {
                     server -> server.counters().openConnections()),
             Figure.gauge(
                     "coffer.http.requests.in.flight",
-                    "Requests under way",
+                    "Requests in progress",
                     server -> server.counters().requestsInFlight()),
             Figure.gauge("coffer.http.direct.bytes", "Memory outside the heap", HttpServer::directMemoryBytes),
             Figure.gauge(
                     "coffer.http.certificate.expiry.seconds",
-                    "When the certificate ends, in seconds since 1970; NaN without TLS",
+                    "The certificate's expiry time, in seconds since 1970; NaN without TLS",
                     server -> server.certificateExpires()
                             .map(end -> (double) end.getEpochSecond())
                             .orElse(Double.NaN)),
             Figure.counter(
                     "coffer.http.faults",
-                    "Requests that were no HTTP",
+                    "Malformed HTTP requests",
                     server -> server.counters().faults()),
             Figure.counter(
                     "coffer.http.timeouts",
-                    "Connections closed because the client was too slow",
+                    "Connections closed because the client sent too slowly, or read too slowly while memory was short",
                     server -> server.counters().timeouts()),
             Figure.counter(
                     "coffer.http.received.bytes",
@@ -147,21 +150,23 @@ final class GatewayFigures {
 
     static final List<Figure<Instant>> HOST_CERTIFICATES = List.of(Figure.gauge(
             "coffer.http.host.certificate.expiry.seconds",
-            "When a certificate of tls.directory or of a site's domain ends, in seconds since 1970",
+            "The expiry time of a certificate of tls.directory or of a site's domain, in seconds since 1970",
             Instant::getEpochSecond));
 
     static final List<Figure<Turns.Figures>> QUEUES = List.of(
-            Figure.gauge("coffer.admission.running", "Calls that have a place", Turns.Figures::running),
-            Figure.gauge("coffer.admission.waiting", "Calls that wait for a place", Turns.Figures::waiting),
+            Figure.gauge("coffer.admission.running", "Calls that hold a slot", Turns.Figures::running),
+            Figure.gauge("coffer.admission.waiting", "Calls that wait for a slot", Turns.Figures::waiting),
             Figure.counter(
                     "coffer.admission.refused",
                     "Calls that were told to slow down because the queue was full or they waited too long",
                     Turns.Figures::refused));
 
     static final List<Figure<SharedBytes.Figures>> SHARED_MEMORY = List.of(
-            Figure.gauge("coffer.request.memory.bytes", "Heap that requests under way hold", SharedBytes.Figures::used),
+            Figure.gauge("coffer.request.memory.bytes", "Heap held by requests in progress", SharedBytes.Figures::used),
             Figure.gauge(
-                    "coffer.request.memory.limit.bytes", "The most that they may hold", SharedBytes.Figures::capacity),
+                    "coffer.request.memory.limit.bytes",
+                    "The limit of heap for requests in progress",
+                    SharedBytes.Figures::capacity),
             Figure.counter(
                     "coffer.request.memory.refused",
                     "Requests that were told to slow down because their sender held its whole share",

@@ -25,7 +25,7 @@ final class GroupFigures {
                     group -> group.leader().isPresent() ? 1 : 0),
             Figure.gauge(
                     "coffer.metadata.stopped",
-                    "1 when the group can't go on on this server, else 0",
+                    "1 if the group has stopped on this server, else 0",
                     group -> group.failure().isPresent() ? 1 : 0),
             Figure.gauge(
                     "coffer.metadata.damaged",
@@ -33,11 +33,11 @@ final class GroupFigures {
                     group -> group.damaged() ? 1 : 0),
             Figure.gauge(
                     "coffer.metadata.differs",
-                    "1 when entries were found that changed something else here than on the group's leader, else 0",
+                    "1 if entries had different effects here and on the leader, else 0",
                     group -> group.raft().differs() ? 1 : 0),
             Figure.gauge(
                     "coffer.metadata.version",
-                    "The version of the cluster that the group has reached here; that of group 0 is the cluster's",
+                    "The cluster version that the group has reached here; group 0 has that of the cluster",
                     GroupStatus::version),
             Figure.gauge("coffer.metadata.applied.index", "The last entry applied here", GroupStatus::appliedIndex),
             Figure.gauge(
@@ -50,11 +50,11 @@ final class GroupFigures {
                     group -> group.load().waitingBytes()),
             Figure.gauge(
                     "coffer.metadata.proposals.in.flight",
-                    "Proposals under way",
+                    "Proposals in flight",
                     group -> group.load().inFlight()),
             Figure.counter(
                     "coffer.metadata.commands",
-                    "Commands taken by this server",
+                    "Commands accepted by this server",
                     group -> group.load().commands()),
             Figure.counter(
                     "coffer.metadata.proposals",
@@ -62,7 +62,7 @@ final class GroupFigures {
                     group -> group.load().proposals()),
             Figure.counter(
                     "coffer.metadata.turned.away",
-                    "Commands refused because too many waited",
+                    "Commands refused because the queue was full",
                     group -> group.load().turnedAway()),
             Figure.gauge(
                     "coffer.raft.members",
@@ -86,7 +86,7 @@ final class GroupFigures {
                     group -> Math.max(0, group.raft().committed() - group.appliedIndex())),
             Figure.gauge(
                     "coffer.raft.follower.lag.entries",
-                    "On the leader: what the follower furthest behind lacks; else 0",
+                    "On the leader, the entries that the slowest follower lacks; else 0",
                     group -> group.raft().followerLag()),
             Figure.gauge(
                     "coffer.raft.log.entries",
@@ -94,7 +94,7 @@ final class GroupFigures {
                     group -> group.raft().logEntries()),
             Figure.gauge(
                     "coffer.raft.log.stalled.seconds",
-                    "For how long entries have waited for the disk here without any being synced",
+                    "Time for which entries have waited for the disk without any sync",
                     group -> group.raft().stalledSeconds()),
             Figure.gauge(
                     "coffer.raft.checkpoint.lag.entries",
@@ -102,14 +102,14 @@ final class GroupFigures {
                     group -> group.raft().checkpointLag()),
             Figure.gauge(
                     "coffer.raft.checkpoint.age.seconds",
-                    "Since the newest checkpoint, or since the start if none was taken since",
+                    "Time since the newest checkpoint, or since the start if that is later",
                     group -> group.raft().checkpointSeconds()));
 
     /** What lifecycle rules have done on a server, whatever it leads. */
     static final List<Figure<LifecycleTally.Figures>> LIFECYCLE = List.of(
             Figure.counter(
                     "coffer.lifecycle.looked",
-                    "Versions and uploads that lifecycle rules were held against",
+                    "Versions and uploads checked against lifecycle rules",
                     LifecycleTally.Figures::looked),
             Figure.counter(
                     "coffer.lifecycle.objects.expired",
@@ -117,39 +117,39 @@ final class GroupFigures {
                     LifecycleTally.Figures::expired),
             Figure.counter(
                     "coffer.lifecycle.versions.removed",
-                    "Versions removed by rules that were not the newest of their keys",
+                    "Noncurrent versions removed by rules",
                     LifecycleTally.Figures::versions),
             Figure.counter(
                     "coffer.lifecycle.markers.removed",
-                    "Delete markers removed by rules that were all there was of their keys",
+                    "Expired delete markers removed by rules",
                     LifecycleTally.Figures::markers),
             Figure.counter(
                     "coffer.lifecycle.uploads.aborted", "Uploads aborted by rules", LifecycleTally.Figures::uploads),
             Figure.counter(
                     "coffer.lifecycle.kept",
-                    "Removals refused: a lock forbade it, or something had changed meanwhile",
+                    "Removals refused because of a lock or a concurrent change",
                     LifecycleTally.Figures::kept),
-            Figure.counter("coffer.lifecycle.scans", "Scans of partitions finished", LifecycleTally.Figures::scans),
+            Figure.counter("coffer.lifecycle.scans", "Completed partition scans", LifecycleTally.Figures::scans),
             Figure.gauge(
                     "coffer.lifecycle.scans.under.way",
-                    "Scans of partitions under way",
+                    "Partition scans in progress",
                     LifecycleTally.Figures::scansUnderWay),
             Figure.gauge(
                     "coffer.lifecycle.last.scan.seconds",
-                    "How long the last scan took that was finished",
+                    "The duration of the last completed scan",
                     figures -> figures.lastScanMillis() / 1000.0));
 
     /** What the search for orphaned chunks has left to an operator. */
     static final List<Figure<HeldOrphans>> ORPHANS = List.of(Figure.gauge(
             "coffer.orphans.held.bytes",
-            "On the leader of the system group: chunks that no metadata name, and that wait for an operator's word",
+            "Orphan chunks that await an operator's decision; on the leader of the system group",
             HeldOrphans::bytes));
 
     /** The deleted data that are kept for the newest backup. */
     static final List<Figure<BackupHold.Figures>> KEPT = List.of(
             Figure.gauge(
                     "coffer.backup.kept.bytes",
-                    "Deleted and replaced data that are kept for the newest backup, in the groups that this server leads",
+                    "Deleted and replaced data kept for the newest backup, without copies and parity, in the groups that this server leads",
                     BackupHold.Figures::keptBytes),
             Figure.counter(
                     "coffer.backup.given.up.bytes",

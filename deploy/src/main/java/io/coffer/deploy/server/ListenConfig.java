@@ -4,12 +4,12 @@ import io.coffer.common.config.HostPort;
 import java.util.Optional;
 
 /**
- * The addresses at which a gateway listens beside {@code s3.address}.
+ * The addresses at which a gateway listens in addition to {@code s3.address}.
  *
- * @param http serves the same as {@code s3.address}, without TLS
- * @param https serves the same with TLS
- * @param sitesHttp serves delivery and website hosts alone, without TLS
- * @param sitesHttps serves those alone with TLS
+ * @param http a further address that serves the same as {@code s3.address}, over HTTP. See docs/deploy/hosts.md#http-and-https
+ * @param https a further address that serves the same as {@code s3.address}, over HTTPS
+ * @param sitesHttp an address that serves only delivery hosts and websites, over HTTP
+ * @param sitesHttps an address that serves only delivery hosts and websites, over HTTPS
  */
 public record ListenConfig(
         Optional<HostPort> http,

@@ -61,7 +61,7 @@ public final class Metrics implements AutoCloseable {
     private static final List<Figure<BackupWorker>> BACKUPS = List.of(
             Figure.gauge(
                     "coffer.backup.age.seconds",
-                    "Since the newest backup of the metadata that is whole; NaN without one",
+                    "The age of the newest complete metadata backup; NaN without one",
                     BackupWorker::ageSeconds),
             Figure.gauge(
                     "coffer.backup.overdue",

@@ -5,10 +5,11 @@ import io.coffer.gateway.core.policy.IpRange;
 import java.util.List;
 
 /**
- * The networks that connections to identity providers, directories and webhooks may go to.
+ * The networks that outbound connections may reach.
  *
- * @param forbidden addresses and ranges that no such connection goes to
- * @param allowedForTenants loopback and private addresses and ranges that tenants may name
+ * @param forbidden addresses and ranges that are never contacted for identity providers, directories or the audit log. See
+ *     docs/deploy/configure.md#forbidden-networks
+ * @param allowedForTenants loopback and private addresses and ranges in which tenants may have their identity providers
  */
 public record OutboundConfig(List<String> forbidden, List<String> allowedForTenants) {
     public OutboundConfig() {

@@ -11,33 +11,33 @@ final class RepairFigures {
     static final List<Figure<Optional<RepairOutlook>>> OUTLOOK = List.of(
             gauge(
                     "coffer.cluster.repair.active",
-                    "1 while a member lacks something, or a chunk or a stand-in waits, else 0",
+                    "1 while a volume member, chunk or temporarily replicated extent awaits repair, else 0",
                     outlook -> outlook.state() == RepairOutlook.State.DONE ? 0 : 1),
             gauge(
                     "coffer.cluster.repair.obstacles",
-                    "Things that hold repair up; admin repair status names them",
+                    "Obstacles to repair, which 'admin repair status' lists",
                     outlook -> outlook.obstacles().size()),
             gauge(
                     "coffer.cluster.repair.left.bytes",
-                    "What members still lack, counted or estimated",
+                    "Bytes that volume members still lack, counted or estimated",
                     RepairOutlook::leftBytes),
             gauge(
                     "coffer.cluster.repair.bytes.per.second",
-                    "The rate at which members are filled",
+                    "The rate at which volume members are filled",
                     RepairOutlook::bytesPerSecond),
             gauge(
                     "coffer.cluster.repair.left.seconds",
-                    "The expected time until every member has everything; NaN if it is unknown",
+                    "The expected time until every volume member is complete; NaN if it is unknown",
                     outlook -> outlook.secondsLeft().isPresent()
                             ? outlook.secondsLeft().getAsLong()
                             : Double.NaN),
             gauge(
                     "coffer.standins.waiting",
-                    "Stand-ins that wait to be coded",
+                    "Temporarily replicated extents that await erasure coding",
                     outlook -> outlook.standIns().waiting()),
             gauge(
                     "coffer.standins.waiting.bytes",
-                    "Bytes of the stand-ins that wait to be coded",
+                    "Bytes of the extents that await erasure coding",
                     outlook -> outlook.standIns().bytes()));
 
     private RepairFigures() {}

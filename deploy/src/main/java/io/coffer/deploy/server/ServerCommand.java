@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** {@code coffer server}: runs a store of one process until it is told to stop. */
 @Command(
         name = "server",
-        description = "Runs everything in one process. Prints a line that begins with 'ready' when it can serve.",
+        description = "Run a single-node deployment. It prints a line that begins with 'ready' when it can serve.",
         mixinStandardHelpOptions = true)
 public final class ServerCommand implements Callable<Integer> {
     private static final int DONE = 0;
@@ -52,19 +52,19 @@ public final class ServerCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "DIR",
-            description = "One directory for each disk, in any order; each keeps the metadata, too. Default: data")
+            description = "One directory for each disk, in any order. Each also holds the metadata. Default: data")
     private List<String> directories = List.of();
 
     @Option(
             names = {"--s3", "--address"},
             paramLabel = "HOST:PORT",
-            description = "Where S3 is served. Default: 127.0.0.1:9000")
+            description = "The address of the S3 API. Default: 127.0.0.1:9000")
     private @Nullable String s3;
 
     @Option(
             names = {"--admin", "--console-address"},
             paramLabel = "HOST:PORT",
-            description = "Where the admin interface, metrics and health are served. Default: 127.0.0.1:9001")
+            description = "The address of the admin API, metrics and health checks. Default: 127.0.0.1:9001")
     private @Nullable String admin;
 
     @Option(names = "--config", paramLabel = "FILE", description = "A configuration file (YAML).")
@@ -72,7 +72,7 @@ public final class ServerCommand implements Callable<Integer> {
 
     @Option(
             names = "--accept-older-metadata",
-            description = "Start although the metadata are an old copy; what was written since is lost.")
+            description = "Start even if the metadata are an old copy. Later writes are lost.")
     private boolean olderMetadata;
 
     @Option(

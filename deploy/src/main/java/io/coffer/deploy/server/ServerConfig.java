@@ -26,10 +26,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The configuration of {@code coffer server}: one file, variables of the environment over it, options of the command line over
- * both. docs/deploy/configure.md explains each key.
+ * The configuration of {@code coffer server}. docs/reference/configuration.md is generated from the parameter comments of this record and its sections.
  *
- * @param directories one for each disk; the first also keeps the metadata
+ * @param directories one directory for each disk, in any order. Each also holds the metadata and the keys. See docs/deploy/configure.md#several-disks
  */
 public record ServerConfig(
         List<String> directories,
@@ -144,13 +143,17 @@ public record ServerConfig(
     /**
      * The S3 endpoint.
      *
-     * @param domains base domains under which {@code bucket.domain} is a virtual host
-     * @param maxConnections a further client replaces the longest idle connection, and is refused if none is idle
-     * @param maxRequests in flight at once; beyond it clients are told to slow down
-     * @param proxies addresses and ranges of load balancers that speak the PROXY protocol
-     * @param forwarded the proxies that name their visitors in headers
-     * @param listen more addresses
-     * @param corsOrigins the web sites that may use buckets without CORS rules
+     * @param address the address of the S3 API. The option {@code --s3} of {@code coffer server} overrides it
+     * @param domains base domains of virtual-hosted buckets: with {@code s3.example.org}, the host {@code photos.s3.example.org} is the bucket
+     *     {@code photos}. They fill the templates of host names. See docs/deploy/hosts.md#host-names
+     * @param maxConnections the limit of open connections. A further client replaces the connection that has been idle longest, and is refused if none is
+     *     idle
+     * @param maxRequests the limit of concurrent requests, beyond which clients receive {@code SlowDown}. Uploads that are still arriving have a separate
+     *     limit of the same size, and downloads one of twice the size
+     * @param proxies addresses and ranges, such as {@code 10.1.0.0/16}, of load balancers that use the PROXY protocol. See
+     *     docs/deploy/configure.md#behind-a-load-balancer
+     * @param corsOrigins origins that may use buckets without CORS rules, with any method and header. Each may contain one {@code *}. See
+     *     docs/start/from-minio.md#browsers
      */
     public record S3(
             HostPort address,
@@ -214,7 +217,12 @@ public record ServerConfig(
         }
     }
 
-    /** The admin endpoint: accounts and keys, metrics, health. */
+    /**
+     * The admin endpoint.
+     *
+     * @param address the address of metrics, health checks and, except on dataservers, the admin API. The option {@code --admin} of {@code coffer server}
+     *     overrides it
+     */
     public record Admin(HostPort address) {
         public Admin() {
             this(new HostPort("127.0.0.1", 9001));
@@ -224,10 +232,11 @@ public record ServerConfig(
     /**
      * HTTPS for both endpoints.
      *
-     * @param enabled whether they speak HTTPS instead of HTTP
-     * @param certificate PEM chain; empty for a self-made one, kept beside the metadata
-     * @param key PEM private key of the certificate
-     * @param directory of more certificates, each for the host names in it; empty for none
+     * @param enabled whether {@code s3.address} and {@code admin.address} serve HTTPS instead of HTTP
+     * @param certificate a PEM file with the certificate chain, which is reloaded when it changes. Without one, the server creates a self-signed
+     *     certificate at its first start. See docs/deploy/hosts.md#certificates
+     * @param key a PEM file with the certificate's private key
+     * @param directory a directory of further certificates, each of which is presented for the host names in it
      */
     public record Tls(boolean enabled, String certificate, String key, String directory) {
         public Tls() {
@@ -242,12 +251,13 @@ public record ServerConfig(
     }
 
     /**
-     * Where object data goes.
+     * The storage of object data.
      *
-     * @param protection a scheme such as {@code replica-3} or {@code ec-4+2}; empty to go by the number of disks
-     * @param inlineLimit bodies up to this are kept in metadata
-     * @param scrubPeriod in which everything is read once
-     * @param crossCheckPeriod in which the copies on different disks are compared for completeness once
+     * @param protection the scheme of buckets without a protection policy: {@code replica-N} or {@code ec-K+M}. Empty means one copy on each of up to
+     *     three disks, or {@code ec-4+2} for a new store with eight or more. See docs/concepts/protection.md
+     * @param inlineLimit the size up to which objects are stored in the metadata; at most 128 KiB
+     * @param scrubPeriod the period in which every stored byte is read and checked once, including the metadata and their copies
+     * @param crossCheckPeriod the period in which the chunk lists of each volume's members are compared once
      */
     public record Storage(String protection, DataSize inlineLimit, Duration scrubPeriod, Duration crossCheckPeriod) {
         public static final DataSize MAX_INLINE_LIMIT = DataSize.parse("128 KiB");
@@ -269,7 +279,7 @@ public record ServerConfig(
     /**
      * The metadata groups.
      *
-     * @param deadline how long a request waits for a leader before it is answered 503
+     * @param deadline how long a request waits for the metadata before it fails with 503
      */
     public record Metadata(Duration deadline) {
         public Metadata() {
@@ -278,11 +288,11 @@ public record ServerConfig(
     }
 
     /**
-     * How lifecycle rules of buckets are applied.
+     * The execution of lifecycle rules.
      *
-     * @param look between looks for buckets whose rules may have something to do
-     * @param removals per second and process
-     * @param day as long as days of rules are; anything but 24 hours is for tests
+     * @param look the poll interval for buckets whose lifecycle rules may be due. See docs/use/lifecycle.md
+     * @param removals the number of objects, versions and delete markers that rules remove per second in each process
+     * @param day the length of a day in lifecycle rules. Change it only for tests
      */
     public record Lifecycle(Duration look, int removals, Duration day) {
         public Lifecycle() {
@@ -305,9 +315,9 @@ public record ServerConfig(
     }
 
     /**
-     * Bounds of memory outside the heap.
+     * Limits of memory outside the heap.
      *
-     * @param buffers object data on its way to clients
+     * @param buffers memory outside the heap for object data on its way to clients. See docs/deploy/configure.md#memory
      */
     public record Memory(DataSize buffers) {
         public Memory() {
@@ -316,14 +326,14 @@ public record ServerConfig(
     }
 
     /**
-     * Encryption of objects, and the root key that it all hangs on.
+     * The encryption of objects, and its root key.
      *
-     * @param rootKey the root key, 32 bytes in base64; meant for a variable of the environment
-     * @param rootKeyFile a file that holds it instead
-     * @param previousRootKeyFiles those that were the root key before, until {@code coffer admin kms rewrap} has run
-     * @param customerKeys whether SSE-C is taken
-     * @param rewrapRate rows of metadata a second that are looked at, at most, when data keys are wrapped anew
-     * @param vault that keeps the root key instead; where there is another one too, it only unwraps what it wrapped before
+     * @param rootKey the root key itself, instead of {@code root-key-file}. Set it through the variable
+     * @param rootKeyFile a file with the root key, 32 bytes in base64. With a root key, everything is encrypted. See
+     *     docs/use/encryption.md#set-the-root-key
+     * @param previousRootKeyFiles files with earlier root keys, which are needed until {@code coffer admin kms rewrap} has run
+     * @param customerKeys when SSE-C is accepted: over {@code https} only, {@code always}, or {@code never} for new objects
+     * @param rewrapRate the limit of metadata rows scanned per second while data keys are rewrapped. See docs/use/encryption.md#retire-old-key-versions
      */
     public record Encryption(
             String rootKey,
@@ -354,15 +364,16 @@ public record ServerConfig(
     }
 
     /**
-     * HashiCorp Vault's transit engine.
+     * HashiCorp Vault's transit engine as the root key. If a local root key is configured too, Vault only unwraps.
      *
-     * @param address such as {@code https://vault:8200}; empty for none
-     * @param mount of the engine
-     * @param key its name there
-     * @param namespace of Vault; empty for none
-     * @param token meant for a variable of the environment
-     * @param tokenFile a file that holds it instead, read for each call: an agent may renew it
-     * @param timeout of one call
+     * @param address the URL of a Vault server whose transit engine holds the root key, such as {@code https://vault:8200}. See
+     *     docs/use/encryption.md#vault
+     * @param mount the path of the transit engine
+     * @param key the name of the key in that engine
+     * @param namespace the namespace, for Vault Enterprise
+     * @param token the Vault token. Set it through the variable
+     * @param tokenFile a file with the token, instead of {@code token}. It is read for each call, so an agent can replace it
+     * @param timeout the timeout of one call, including retries
      */
     public record Vault(
             String address,
@@ -403,8 +414,8 @@ public record ServerConfig(
     /**
      * Traces of requests, sent to a collector over OTLP.
      *
-     * @param endpoint {@code http://HOST:PORT} of the collector; empty to trace nothing
-     * @param sample the part of the requests that are traced, 0 to 1; those of clients that trace are as they want it
+     * @param endpoint the URL of the OTLP collector, such as {@code http://collector:4318}; empty to disable tracing. See docs/operate/tracing.md
+     * @param sample the fraction of requests that are traced, 0 to 1. A client that sends a trace context decides for its own requests
      */
     public record Tracing(String endpoint, double sample) {
         public Tracing() {
@@ -422,9 +433,10 @@ public record ServerConfig(
     }
 
     /**
-     * What an operator says to get past a failure.
+     * An operator's instructions for getting past a failure.
      *
-     * @param skipEntries entries of metadata groups' logs that stop their groups, as the server's log names them
+     * @param skipEntries entries of metadata logs that stop their groups and are to be skipped, as the server's log names them. See
+     *     docs/operate/recover-metadata.md#a-metadata-group-stops-at-an-entry
      */
     public record Recovery(List<String> skipEntries) {
         public Recovery() {

@@ -2,9 +2,11 @@ package io.coffer.deploy.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.suite.GeneratedPage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the processes of a cluster export, the page that explains it, and the dashboard that shows it. */
 class MetricsTest {
     private static final Pattern EXPORTED = Pattern.compile("^# TYPE (coffer_[a-z0-9_]+) ([a-z]+)$", Pattern.MULTILINE);
-    private static final Pattern DOCUMENTED = Pattern.compile("^\\| `(coffer_[a-z0-9_]+)`", Pattern.MULTILINE);
+    private static final Pattern DOCUMENTED = Pattern.compile("^\\| `(coffer_[a-z0-9_]+)`.*", Pattern.MULTILINE);
     private static final Pattern USED = Pattern.compile("\\b((?:coffer|jvm|process|system)_[a-z0-9_]+)");
 
     private static Path checkout() {
@@ -89,8 +91,24 @@ class MetricsTest {
 
         String page = Files.readString(checkout().resolve("docs/reference/metrics.md"), StandardCharsets.UTF_8);
         assertThat(all(DOCUMENTED, page)).isEqualTo(all(EXPORTED, scraped.toString()));
+        GeneratedPage.assertCurrent("reference/metrics.md", withCurrentRows(page, scraped.toString()));
         String dashboard = Files.readString(checkout().resolve("deploy/grafana/coffer.json"), StandardCharsets.UTF_8);
         assertThat(all(USED, dashboard)).isNotEmpty().isSubsetOf(samples(scraped.toString()));
+    }
+
+    /** The page chooses the table of each metric by a row that begins with its name. The rest of the row is generated. */
+    private static String withCurrentRows(String page, String scraped) {
+        Map<String, Surface.Metric> metrics = Surface.exported(scraped);
+        return DOCUMENTED.matcher(page).replaceAll(row -> {
+            Surface.Metric metric = metrics.get(row.group(1));
+            assertThat(metric.help()).as("the description of %s", row.group(1)).isNotBlank();
+            String labels = metric.labels().stream()
+                    .filter(label -> !label.equals("le"))
+                    .map(label -> "`" + label + "`")
+                    .collect(Collectors.joining(", "));
+            return Matcher.quoteReplacement(
+                    "| `%s` | %s | %s | %s |".formatted(row.group(1), metric.type(), labels, metric.help()));
+        });
     }
 
     private static double value(String scraped, String sample) {

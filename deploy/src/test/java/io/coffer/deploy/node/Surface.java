@@ -10,14 +10,17 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,6 +33,13 @@ final class Surface {
     /** Begins the value of a command or route. The words that follow are its required options or fields. */
     static final String NEEDS = "needs:";
 
+    /** The configuration record of each kind of process, by the name of its command. */
+    static final List<Map.Entry<String, Class<? extends Record>>> CONFIGURATIONS = List.of(
+            Map.entry("server", ServerConfig.class),
+            Map.entry("gateway", GatewayConfig.class),
+            Map.entry("metaserver", MetaserverConfig.class),
+            Map.entry("dataserver", DataserverConfig.class));
+
     private static final Pattern LABEL = Pattern.compile("[{,](\\w+)=\"");
 
     private final SortedMap<String, String> points = new TreeMap<>();
@@ -39,11 +49,8 @@ final class Surface {
     /** @param directory for the small cluster that serves the routes and metrics */
     static SortedMap<String, String> ofThisProgram(Path directory) throws Exception {
         Surface surface = new Surface();
-        surface.command(((CommandLine) callCoffer("commands")).getCommandSpec());
-        surface.settings("server", ServerConfig.class);
-        surface.settings("gateway", GatewayConfig.class);
-        surface.settings("metaserver", MetaserverConfig.class);
-        surface.settings("dataserver", DataserverConfig.class);
+        commands().forEach(surface::command);
+        CONFIGURATIONS.forEach(role -> surface.settings(role.getKey(), role.getValue()));
         ServerCommand.OTHER_VARIABLES.forEach(name -> surface.points.put("variable " + name, "read"));
         surface.exitCodes();
         try (SmallCluster cluster = new SmallCluster(directory);
@@ -57,6 +64,22 @@ final class Surface {
             surface.metrics(cluster.metrics("metaserver") + cluster.metrics("dataserver") + cluster.metrics("gateway"));
         }
         return surface.points;
+    }
+
+    /** Every command once, ordered by name, so that each is followed by its subcommands. */
+    static List<CommandSpec> commands() throws ReflectiveOperationException {
+        return withSubcommands(((CommandLine) callCoffer("commands")).getCommandSpec())
+                .toList();
+    }
+
+    private static Stream<CommandSpec> withSubcommands(CommandSpec command) {
+        return Stream.concat(
+                Stream.of(command),
+                command.subcommands().values().stream()
+                        .map(CommandLine::getCommandSpec)
+                        .distinct()
+                        .sorted(Comparator.comparing(CommandSpec::name))
+                        .flatMap(Surface::withSubcommands));
     }
 
     private static Object callCoffer(String name, String... arguments) throws ReflectiveOperationException {
@@ -92,7 +115,6 @@ final class Surface {
                 .exitCodeList()
                 .keySet()
                 .forEach(code -> points.put("exit " + name + " " + code.strip(), "listed"));
-        command.subcommands().values().forEach(below -> command(below.getCommandSpec()));
     }
 
     private void argument(String name, ArgSpec argument) {
@@ -194,13 +216,27 @@ final class Surface {
         return schema.path("type").asString("document");
     }
 
-    /** Only Coffer's own metrics are listed, because those of the JVM depend on its collector. */
     private void metrics(String scraped) {
-        Map<String, Set<String>> forms = new TreeMap<>();
+        exported(scraped)
+                .forEach((name, metric) ->
+                        points.put("metric " + name, metric.type() + " {" + String.join(",", metric.labels()) + "}"));
+    }
+
+    record Metric(String type, String help, SortedSet<String> labels) {}
+
+    /** Only Coffer's own metrics are listed, because those of the JVM depend on its collector. */
+    static SortedMap<String, Metric> exported(String scraped) {
+        SortedMap<String, Metric> metrics = new TreeMap<>();
+        String help = "";
         Set<String> labels = new TreeSet<>();
         for (String line : scraped.lines().toList()) {
-            if (line.startsWith("# TYPE ")) {
-                labels = forms.computeIfAbsent(line.substring("# TYPE ".length()), _ -> new TreeSet<>());
+            String[] words = line.split(" ", 4);
+            if (line.startsWith("# HELP ")) {
+                help = words.length > 3 ? words[3] : "";
+            } else if (line.startsWith("# TYPE ")) {
+                metrics.putIfAbsent(words[2], new Metric(words[3], help, new TreeSet<>()));
+                labels = metrics.get(words[2]).labels();
+                help = "";
             } else if (!line.startsWith("#")) {
                 labels.addAll(LABEL.matcher(line)
                         .results()
@@ -208,14 +244,8 @@ final class Surface {
                         .toList());
             }
         }
-        forms.forEach((form, names) -> {
-            List<String> nameAndType = List.of(form.split(" ", 2));
-            if (form.startsWith("coffer_")) {
-                points.put(
-                        "metric " + nameAndType.getFirst(),
-                        nameAndType.getLast() + " {" + String.join(",", names) + "}");
-            }
-        });
+        metrics.keySet().removeIf(name -> !name.startsWith("coffer_"));
+        return metrics;
     }
 
     private static String needs(Collection<String> needed) {

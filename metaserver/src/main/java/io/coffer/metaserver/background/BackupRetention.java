@@ -14,8 +14,9 @@ import java.util.function.Predicate;
 /**
  * The bounds within which deleted and replaced data are kept for a restore of the newest backup.
  *
- * @param keepDeleted the age of the backup at which the keeping ends; zero keeps nothing
- * @param minFreePercent of each disk: the data are given up when new objects would have to go to a disk with less
+ * @param keepDeleted deleted data are kept for a restore until the newest backup reaches this age; {@code 0s} keeps nothing. See
+ *     docs/operate/backup.md#deleted-data-stay-for-a-restore
+ * @param minFreePercent those data are given up when new objects would have to go to a disk with less than this percentage free; 1 to 99
  */
 public record BackupRetention(Duration keepDeleted, int minFreePercent) {
     public BackupRetention() {

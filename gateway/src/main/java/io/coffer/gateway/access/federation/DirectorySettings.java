@@ -8,19 +8,22 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How an LDAP directory is reached and searched. The components are keys of the configuration, and docs/use/federation.md explains them.
+ * The connection to an LDAP directory, and its searches. This is the section {@code federation.ldap} of the configuration.
  *
- * @param urls of servers that hold the same directory, which are tried in order; none if there is no directory
- * @param plain whether {@code ldap://} is used without StartTLS
- * @param caFile the authorities of the servers' certificates; empty for those of the Java runtime
- * @param account the name of the account whose users the people become
- * @param bindDn the entry that searches; empty to search anonymously
- * @param userBase the entry below which people are searched
- * @param userFilter finds a person; {@code %s} stands for the name that was typed
- * @param nameAttribute holds the name that the user gets here
- * @param groupBase the entry below which groups count; empty if no groups do
- * @param groupFilter finds a person's groups, with {@code %d} for the person's DN and {@code %s} for the name; empty to read {@code memberOf} instead
- * @param look the time between two comparisons of the users with the directory
+ * @param urls the servers of one LDAP directory, which are tried in order. See docs/use/federation.md#ldap-and-active-directory
+ * @param plain whether {@code ldap://} is used without StartTLS, which exposes passwords
+ * @param caFile a PEM file of trusted CAs; empty for those of the Java runtime
+ * @param account the account in which the directory's people become users
+ * @param bindDn the entry that performs searches; empty to search anonymously
+ * @param bindPassword that entry's password. Set it through the variable
+ * @param bindPasswordFile a file with the password, instead of {@code bind-password}. It is read on each use
+ * @param userBase the search base for people
+ * @param userFilter the filter that finds a person; {@code %s} is the escaped login name
+ * @param nameAttribute the attribute with the user's name
+ * @param groupBase the search base for groups; empty for no groups
+ * @param groupFilter the filter that finds a person's groups; {@code %d} is the DN and {@code %s} the name. Empty reads {@code memberOf} instead
+ * @param timeout the timeout for connecting, and for each response
+ * @param look the poll interval for synchronizing users with the directory
  */
 public record DirectorySettings(
         List<String> urls,

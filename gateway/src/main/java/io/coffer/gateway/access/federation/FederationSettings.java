@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Who may vouch for people. This is the section {@code federation} of the configuration, which docs/use/federation.md explains.
+ * The external identity providers. This is the section {@code federation} of the configuration.
  *
- * @param accountProvidersCaFile the authorities of the providers that accounts create through IAM; empty for those of the Java runtime
+ * @param accountProvidersCaFile a PEM file of trusted CAs for the OpenID providers that accounts create through IAM; empty for those of the Java runtime
  */
 public record FederationSettings(
         DirectorySettings ldap,
@@ -38,8 +38,8 @@ public record FederationSettings(
     /**
      * Logins with client certificates.
      *
-     * @param caFile the authorities that issue them; empty if there are no such logins
-     * @param account the name of the account whose users their holders become
+     * @param caFile a PEM file of the CAs that issue client certificates; empty to disable such logins. See docs/use/federation.md#client-certificates
+     * @param account the account in which the holders of certificates become users
      */
     public record Certificates(String caFile, String account) {
         public Certificates() {

@@ -5,15 +5,18 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * An OpenID provider whose people become users. The components are keys of the configuration, and docs/use/federation.md explains them.
+ * An OpenID provider whose people become users. This is an item of {@code federation.openid} in the configuration.
  *
- * @param name becomes part of the origin of its users
- * @param clientIds the audiences that its tokens may have
- * @param account the name of the account whose users the people become
- * @param nameClaim holds the name that the user gets here
- * @param groupsClaim holds the names of groups; empty if no claim does
- * @param policyClaim holds the names of managed policies; empty if no claim does
- * @param policies the names of managed policies that all its people get
+ * @param name the name of an OpenID provider, to which its users are bound: lowercase letters, digits and hyphens. See
+ *     docs/use/federation.md#a-provider-in-the-configuration
+ * @param issuer the {@code iss} of its tokens, and the base URL of its discovery document
+ * @param clientIds the accepted audiences
+ * @param caFile a PEM file of trusted CAs; empty for those of the Java runtime
+ * @param account the account in which the provider's people become users
+ * @param nameClaim the claim with the user's name
+ * @param groupsClaim the claim with group names; empty for none
+ * @param policyClaim the claim with names of managed policies; empty for none
+ * @param policies managed policies for all its users
  */
 public record ProviderSettings(
         String name,

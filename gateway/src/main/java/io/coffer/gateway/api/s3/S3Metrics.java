@@ -64,7 +64,7 @@ public final class S3Metrics implements RequestObserver {
         List<Timer> timers = new ArrayList<>(STATUS_CLASSES);
         for (int statusClass = 1; statusClass <= STATUS_CLASSES; statusClass++) {
             timers.add(Timer.builder("coffer.s3.requests")
-                    .description("S3 requests, by operation and class of status")
+                    .description("Time from the head of an S3 request to the end of its response")
                     .tag("operation", operation)
                     .tag("status", statusClass + "xx")
                     .serviceLevelObjectives(BUCKETS)
@@ -83,7 +83,7 @@ public final class S3Metrics implements RequestObserver {
 
     private Counter counter(RequestError error) {
         return Counter.builder("coffer.s3.errors")
-                .description("S3 errors answered, by code")
+                .description("S3 error responses")
                 .tag("code", error.code())
                 .register(registry);
     }
