@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -18,6 +19,8 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.gateway.store.metadata.NamedValue;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
@@ -180,6 +183,39 @@ final class ArchitectureTest {
             }
         }
         assertThat(used).containsExactlyInAnyOrderElementsOf(NEIGHBOURS);
+    }
+
+    @Test
+    void theGatewayWritesNamedValuesThroughOneClass() {
+        check(noClasses()
+                .that()
+                .resideInAnyPackage(packages("gateway"))
+                .and()
+                .doNotBelongToAnyOf(NamedValue.class)
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(ClusterCommand.SetDocument.class));
+    }
+
+    /** Jackson's defaults keep the last of two members with one name, which can drop a statement of a policy. */
+    @Test
+    void jsonFromClientsIsReadByTheStrictReader() {
+        Set<String> readers = new TreeSet<>();
+        for (JavaClass user : COFFER.that(resideInAnyPackage(packages("gateway", "deploy")))) {
+            for (JavaAccess<?> use : user.getAccessesFromSelf()) {
+                if (use.getTargetOwner().getName().matches("tools\\.jackson\\..*(Mapper|Reader|Factory)")
+                        && use.getName().matches("read.*|create.*Parser")) {
+                    readers.add(outermost(user).getSimpleName());
+                }
+            }
+        }
+        assertThat(readers)
+                .containsExactlyInAnyOrder(
+                        "JsonReader",
+                        "AdminClient", // It and the next two read the answers of servers.
+                        "StoreClient",
+                        "VaultClient",
+                        "ClusterLayout"); // It reads its own file.
     }
 
     static Stream<String> libraries() {

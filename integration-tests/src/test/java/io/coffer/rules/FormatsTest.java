@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.gateway.store.metadata.NamedValue;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
@@ -26,6 +27,7 @@ final class FormatsTest {
     /** Classes that store nothing that another start would have to read, with the reason. */
     private static final Map<String, String> WITHOUT_FORMAT = Map.of(
             "ClusterCommand", "decodes what others want to store",
+            "NamedValue", "stores the values of its users, which are checked in its place",
             "SnapshotTable", "is for simulated disks",
             "DirectoryTarget", "stores what it is given, as backup.md describes it",
             "Rehearsal", "is a part of the build");
@@ -92,7 +94,9 @@ final class FormatsTest {
         return call.getTargetOwner().isEquivalentTo(FileSystem.class)
                         && call.getName().equals("replace")
                 || call.getTargetOwner().isEquivalentTo(ClusterCommand.SetDocument.class)
-                        && call.getName().equals("<init>");
+                        && call.getName().equals("<init>")
+                || call.getTargetOwner().isEquivalentTo(NamedValue.class)
+                        && Set.of("update", "rewrite", "replace").contains(call.getName());
     }
 
     private static String outermost(JavaClass inner) {

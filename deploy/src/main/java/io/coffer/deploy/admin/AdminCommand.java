@@ -4,6 +4,7 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.text.SavedText;
 import io.coffer.deploy.cli.Subcommands;
 import io.coffer.deploy.server.RootCredentials;
+import io.coffer.gateway.core.outbound.Trust;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -247,18 +248,7 @@ public final class AdminCommand implements Callable<Integer> {
         File file = new File(ca).getAbsoluteFile();
         try {
             byte[] pem = SavedText.toUtf8(RealFileSystem.at(file.getParent()).readSmall(file.getName(), MAX_PEM_BYTES));
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            int number = 0;
-            for (Certificate certificate :
-                    CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem))) {
-                store.setCertificateEntry("ca" + number++, certificate);
-            }
-            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(store);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, factory.getTrustManagers(), null);
-            return Optional.of(context);
+            return Trust.ofPem(pem).context();
         } catch (IOException | GeneralSecurityException e) {
             throw new AdminFailure("can't read certificates from " + ca + ": " + e.getMessage());
         }

@@ -8,7 +8,9 @@ import java.io.File;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -20,6 +22,8 @@ import picocli.CommandLine.Spec;
 public final class BackupOptions {
     private static final int MAX_KEY_BYTES = 4096;
     private static final int MAX_BUNDLE_BYTES = 4 << 20;
+
+    private static final Pattern CERTIFICATE = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
     private static final String DEFAULT_REGION = "us-east-1";
 
     /** What looks like the address of a place, and would otherwise be taken for a directory of that name. */
@@ -93,8 +97,9 @@ public final class BackupOptions {
                 bundle.isEmpty() || !where.startsWith("https:") ? "" : authorities(new File(bundle)));
     }
 
+    /** The certificates in a PEM file, without any private key. They travel as text, since the server that writes may be on another host. */
     private static String authorities(File file) throws IOException {
-        String found = EndpointAuthorities.certificatesIn(SavedText.decodeLeniently(content(file, MAX_BUNDLE_BYTES)));
+        String found = CERTIFICATE.matcher(SavedText.decodeLeniently(content(file, MAX_BUNDLE_BYTES))).results().map(MatchResult::group).collect(Collectors.joining("\n"));
         if (found.isEmpty()) {
             throw new BackupException(file + " holds no certificate in PEM");
         }

@@ -7,9 +7,12 @@ import io.coffer.common.backup.DirectoryTarget;
 import io.coffer.common.backup.job.BackupOrder;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.gateway.core.outbound.Trust;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
@@ -95,13 +98,20 @@ public record BackupPlace(String location, String key, Access access) {
         } catch (IllegalArgumentException e) {
             throw new BackupException("'" + access.endpoint() + "' isn't an endpoint such as https://s3.example.com");
         }
-        Optional<SSLContext> trust = access.authorities().isEmpty()
-                ? Optional.empty()
-                : Optional.of(EndpointAuthorities.trusting(access.authorities()));
+        Optional<SSLContext> trust = trust(access.authorities()).context();
         return new S3Target(
                 S3Location.parse(location, endpoint, access.region(), access.accessKey(), access.secretKey(), trust)
                         .withSessionToken(access.sessionToken()),
                 InstantSource.system());
+    }
+
+    /** The authorities of the Java runtime stay trusted, because AWS_CA_BUNDLE may have been set for another endpoint. */
+    private static Trust trust(String pem) throws BackupException {
+        try {
+            return pem.isEmpty() ? Trust.SYSTEM : Trust.ofPemAndSystem(pem.getBytes(StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException | IOException e) {
+            throw new BackupException("the certificate authorities of the endpoint can't be read: " + e.getMessage());
+        }
     }
 
     private BackupTarget directory() throws IOException {

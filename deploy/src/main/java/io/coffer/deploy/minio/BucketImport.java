@@ -1,5 +1,7 @@
 package io.coffer.deploy.minio;
 
+import io.coffer.gateway.core.json.JsonException;
+import io.coffer.gateway.core.json.JsonReader;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -121,8 +123,8 @@ final class BucketImport {
         ExportedPolicy policy;
         try {
             policy = ExportedPolicy.ofBucket(
-                    JsonMapper.shared().readTree(content).asObject());
-        } catch (JacksonException e) {
+                    JsonReader.tree(content).asObject());
+        } catch (JsonException | JacksonException e) {
             report.left(SETTING, name, "It is not a policy document.");
             return;
         }
@@ -145,9 +147,9 @@ final class BucketImport {
                     .isPresent();
         }
         try {
-            JsonNode quota = JsonMapper.shared().readTree(content);
+            JsonNode quota = JsonReader.tree(content);
             return quota.path("quota").asLong(0) == 0 && quota.path("size").asLong(0) == 0;
-        } catch (JacksonException e) {
+        } catch (JsonException | JacksonException e) {
             return false;
         }
     }

@@ -1,5 +1,6 @@
 package io.coffer.deploy.minio;
 
+import io.coffer.gateway.core.json.JsonReader;
 import io.coffer.gateway.core.policy.MinioDialect;
 import io.coffer.gateway.core.policy.MinioStatement;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ final class ExportedPolicy {
     static ExportedPolicy ofIdentity(JsonNode exported) {
         String text = exported.toString();
         String named = USER_ID.matcher(text).replaceAll("aws:username");
-        ExportedPolicy policy = new ExportedPolicy(JsonMapper.shared().readTree(named));
+        ExportedPolicy policy = new ExportedPolicy(JsonReader.checkedTree(named));
         if (!named.equals(text)) {
             policy.remarks.add("aws:userid became aws:username, which has the value that MinIO gave it.");
         }

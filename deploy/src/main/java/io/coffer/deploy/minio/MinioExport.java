@@ -1,5 +1,7 @@
 package io.coffer.deploy.minio;
 
+import io.coffer.gateway.core.json.JsonException;
+import io.coffer.gateway.core.json.JsonReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Arrays;
@@ -95,12 +97,12 @@ public final class MinioExport {
 
     private static JsonNode parse(String name, byte[] content) throws IOException {
         try {
-            JsonNode document = JsonMapper.shared().readTree(content);
+            JsonNode document = JsonReader.tree(content);
             if (document.isObject() || document.isNull()) {
                 return document;
             }
-        } catch (JacksonException e) {
-            // The parser's message is left out, because it may quote a secret.
+        } catch (JsonException e) {
+            // Reported below.
         }
         throw new IOException(name + " is not a JSON object");
     }

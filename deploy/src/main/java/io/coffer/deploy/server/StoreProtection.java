@@ -12,6 +12,7 @@ import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.time.WallClock;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.NamedValue;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
@@ -28,7 +29,8 @@ final class StoreProtection {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final MetadataService metadata;
-    private final Optional<DocumentReply> noted;
+    private final NamedValue<String> defaultPolicy;
+    private final Optional<String> noted;
     private final ProtectionScheme scheme;
 
     /**
@@ -36,13 +38,14 @@ final class StoreProtection {
      * @throws StartException if the store can't have the configured scheme
      */
     StoreProtection(MetadataClient client, String configured, int directories, boolean isNew)
-            throws StartException, RefusedException, RequestException {
+            throws StartException, RequestException {
         this.metadata = new MetadataService(client, WallClock.SYSTEM::now, ThreadLocalRandom::current, TIMEOUT);
-        this.noted = readNote();
+        this.defaultPolicy = NamedValue.ofText(metadata, DefaultPolicy.NAME);
+        this.noted = Optional.of(defaultPolicy.read().value()).filter(text -> !text.isEmpty());
         if (isNew) {
             this.scheme = ofNewStore(configured, directories);
         } else if (configured.isEmpty()) {
-            this.scheme = noted.map(note -> DefaultPolicy.decode(note.value()))
+            this.scheme = noted.map(ProtectionScheme::parse)
                     .filter(ProtectionScheme.ErasureCoded.class::isInstance)
                     .orElse(ProtectionScheme.automaticCopies(directories));
         } else {
@@ -87,10 +90,7 @@ final class StoreProtection {
     /** Notes the scheme for the next start. Called once the store has volumes of it. */
     void note() throws RefusedException, RequestException {
         if (!isNoted() && (noted.isPresent() || scheme instanceof ProtectionScheme.ErasureCoded)) {
-            metadata.submit(new ClusterCommand.SetDocument(
-                    DefaultPolicy.NAME,
-                    noted.map(DocumentReply::revision).orElse(0L),
-                    StandardCharsets.UTF_8.encode(scheme.toString())));
+            defaultPolicy.update(_ -> scheme.toString());
         }
     }
 
@@ -118,17 +118,6 @@ final class StoreProtection {
     }
 
     private boolean isNoted() {
-        return noted.isPresent() && DefaultPolicy.decode(noted.get().value()).equals(scheme);
-    }
-
-    private Optional<DocumentReply> readNote() throws RefusedException, RequestException {
-        try {
-            return Optional.of(metadata.query(new ClusterQuery.GetDocument(DefaultPolicy.NAME)));
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return noted.isPresent() && ProtectionScheme.parse(noted.get()).equals(scheme);
     }
 }

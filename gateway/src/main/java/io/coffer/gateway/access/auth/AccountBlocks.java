@@ -12,6 +12,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.PublicAccessBlockConfiguration;
 import io.coffer.gateway.store.metadata.AccountDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Recent;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
@@ -23,59 +24,34 @@ import org.jspecify.annotations.Nullable;
  * suspension. Both are remembered for a second. Thread-safe.
  */
 public final class AccountBlocks {
-    private static final long MAX_AGE_MILLIS = 1000;
-
-    /** Some dozen bytes each. */
-    private static final int MAX_REMEMBERED = 10_000;
-
     private static final String NAME = "account-public-access-block/";
 
     private final MetadataService metadata;
     private final AccountDocuments documents;
-    private final InstantSource clock;
-    private final BoundedCache<AccountId, Seen<@Nullable PublicAccessBlock>> blocks =
-            BoundedCache.ofEntries(MAX_REMEMBERED);
-    private final BoundedCache<AccountId, Seen<Boolean>> suspensions = BoundedCache.ofEntries(MAX_REMEMBERED);
-
-    private record Seen<T extends @Nullable Object>(T value, long askedMillis) {
-        /** A negative age is a clock that was set back; then nothing is known of the age. */
-        boolean isFresh(long now) {
-            return now >= askedMillis && now - askedMillis < MAX_AGE_MILLIS;
-        }
-    }
+    private final Recent<AccountId, @Nullable PublicAccessBlock> blocks;
+    private final Recent<AccountId, Boolean> suspensions;
 
     public AccountBlocks(MetadataService metadata, InstantSource clock) {
         this.metadata = metadata;
         this.documents = new AccountDocuments(metadata, NAME);
-        this.clock = clock;
+        this.blocks = new Recent<AccountId, @Nullable PublicAccessBlock>(clock);
+        this.suspensions = new Recent<>(clock);
     }
 
-    /** What it was at most a second ago; null when there is none. */
+    /** The account's block as it was at most a second ago; null if it has none. */
     @Nullable
     PublicAccessBlock find(AccountId account) throws RequestException {
-        long now = clock.millis();
-        Seen<@Nullable PublicAccessBlock> last = blocks.get(account);
-        if (last != null && last.isFresh(now)) {
-            return last.value();
-        }
+        return blocks.get(account, () -> read(account));
+    }
+
+    private @Nullable PublicAccessBlock read(AccountId account) throws RequestException {
         ByteBuffer stored = documents.find(account);
-        PublicAccessBlock block = stored == null
-                ? null
-                : PublicAccessBlockConfiguration.parse(stored).block();
-        blocks.put(account, new Seen<@Nullable PublicAccessBlock>(block, now));
-        return block;
+        return stored == null ? null : PublicAccessBlockConfiguration.parse(stored).block();
     }
 
     /** Whether the account or its tenant was disabled at most a second ago, or the account was gone. */
     boolean isSuspended(AccountId account) throws RequestException {
-        long now = clock.millis();
-        Seen<Boolean> last = suspensions.get(account);
-        if (last != null && last.isFresh(now)) {
-            return last.value();
-        }
-        boolean suspended = enabled(account) == null;
-        suspensions.put(account, new Seen<>(suspended, now));
-        return suspended;
+        return suspensions.get(account, () -> enabled(account) == null);
     }
 
     /** The account as it is now; null if it or its tenant is disabled, or if it is gone. */
@@ -95,12 +71,10 @@ public final class AccountBlocks {
         }
     }
 
-    /**
-     * What holds now; null when there is none.
-     */
+    /** The account's current block; null if it has none. */
     public @Nullable PublicAccessBlock get(AccountId account) throws RequestException {
-        blocks.remove(account);
-        return find(account);
+        blocks.forget(account);
+        return read(account);
     }
 
     /** @param block null to have none */
@@ -108,7 +82,7 @@ public final class AccountBlocks {
         try {
             documents.set(account, block == null ? null : new PublicAccessBlockConfiguration(block).toXml());
         } finally {
-            blocks.remove(account);
+            blocks.forget(account);
         }
     }
 }

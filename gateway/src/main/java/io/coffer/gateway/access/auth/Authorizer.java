@@ -67,11 +67,6 @@ public final class Authorizer implements AccessCheck {
         record Refused(Supplier<String> why) implements Decision {}
     }
 
-    /** With shares of its own. */
-    public Authorizer(ResourceFacts resources) {
-        this(resources, Shares.standard());
-    }
-
     public Authorizer(ResourceFacts resources, Shares shares) {
         this.shares = shares;
         this.resources = resources;

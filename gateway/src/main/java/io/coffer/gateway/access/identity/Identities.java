@@ -37,16 +37,6 @@ public record Identities(
             SecretSealer sealer,
             SwitchSource switches,
             InstantSource clock,
-            SecureRandom random) {
-        return of(metadata, credentials, sealer, switches, clock, random, Shares.standard());
-    }
-
-    public static Identities of(
-            MetadataService metadata,
-            ClusterCredentials credentials,
-            SecretSealer sealer,
-            SwitchSource switches,
-            InstantSource clock,
             SecureRandom random,
             Shares shares) {
         IdentityStore store = new IdentityStore(metadata, credentials);

@@ -30,7 +30,7 @@ final class OperatorGuards {
      */
     Layer record(Holder holder, UnaryOperator<Layer> change, Layer after) throws RequestException {
         String name = nameOf(holder);
-        String stored = texts.read(name).text();
+        String stored = texts.read(name).value();
         String recorded = changed(stored, change);
         if (!recorded.equals(stored)) {
             texts.change(name, before -> changed(before, change));
@@ -59,7 +59,7 @@ final class OperatorGuards {
 
     /** @throws IllegalArgumentException if a customer's change loosens or removes one of the guards */
     void requireKept(Holder holder, Switches above, Layer before, Layer after) throws RequestException {
-        Layer demanded = values(Layer.ofLines(texts.read(nameOf(holder)).text()));
+        Layer demanded = values(Layer.ofLines(texts.read(nameOf(holder)).value()));
         if (demanded.isEmpty()) {
             return;
         }

@@ -9,6 +9,7 @@ import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.NamedValue;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -127,7 +128,7 @@ public final class Profiles implements SwitchSource {
     Resolution now() throws RequestException {
         long question = questions.incrementAndGet();
         long at = clock.millis();
-        NamedTexts.Stored catalog = stored.texts().read(StoredLayers.CATALOG);
+        NamedValue.Stored<String> catalog = stored.texts().read(StoredLayers.CATALOG);
         Seen last = seen.get();
         boolean holds = last != null
                 && last.resolution().revision() == catalog.revision()

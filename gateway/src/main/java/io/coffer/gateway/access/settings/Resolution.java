@@ -12,6 +12,7 @@ import io.coffer.gateway.core.switches.Level;
 import io.coffer.gateway.core.switches.Profile;
 import io.coffer.gateway.core.switches.ProfileName;
 import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.store.metadata.NamedValue;
 import org.jspecify.annotations.Nullable;
 
 /** What the levels resolve to at one revision of the catalog; each is worked out when it is first asked for. Thread-safe. */
@@ -31,10 +32,10 @@ final class Resolution {
     private record OfBucket(Layer layer, Switches above, Switches switches) {}
 
     /** @param configured what the configuration says, which goes before what is stored for the cluster */
-    Resolution(StoredLayers stored, NamedTexts.Stored catalog, Layer configured) throws RequestException {
+    Resolution(StoredLayers stored, NamedValue.Stored<String> catalog, Layer configured) throws RequestException {
         this.stored = stored;
         this.revision = catalog.revision();
-        this.catalog = Catalog.ofLines(catalog.text());
+        this.catalog = Catalog.ofLines(catalog.value());
         Layer layer = revision == 0 ? configured : Layer.over(stored.read(StoredLayers.CLUSTER), configured);
         this.cluster = below(Switches.DEFAULT, Level.CLUSTER, layer);
     }

@@ -14,6 +14,7 @@ import io.coffer.gateway.core.switches.ProfileName;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.xml.OwnershipControls;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.NamedValue;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ final class StoredLayers {
     }
 
     Layer read(String name) throws RequestException {
-        return Layer.ofLines(texts.read(name).text());
+        return Layer.ofLines(texts.read(name).value());
     }
 
     Layer ofAccount(AccountId account) throws RequestException {
@@ -65,7 +66,7 @@ final class StoredLayers {
     }
 
     Layer withOwnership(Layer layer, AccountId account) throws RequestException {
-        return OwnershipControls.ownership(texts.read(nameOfOwnership(account)).text())
+        return OwnershipControls.ownership(texts.read(nameOfOwnership(account)).value())
                 .map(ownership -> layer.with(Switch.OWNERSHIP, ownership))
                 .orElse(layer);
     }
@@ -96,19 +97,19 @@ final class StoredLayers {
             return BuiltInProfiles.find(wanted).orElse(null);
         }
         int version = wanted.version() == 0 ? entry.version() : wanted.version();
-        NamedTexts.Stored stored = texts.read(nameOfProfile(wanted.name(), version));
+        NamedValue.Stored<String> stored = texts.read(nameOfProfile(wanted.name(), version));
         return version > entry.version() || stored.revision() == 0
                 ? null
-                : new Profile(wanted.name(), version, Layer.ofLines(stored.text()));
+                : new Profile(wanted.name(), version, Layer.ofLines(stored.value()));
     }
 
     Catalog catalog() throws RequestException {
-        return Catalog.ofLines(texts.read(CATALOG).text());
+        return Catalog.ofLines(texts.read(CATALOG).value());
     }
 
     /** Raises the catalog's revision. If somebody else raises it meanwhile, that does as well. */
     void announce() throws RequestException {
-        NamedTexts.Stored catalog = texts.read(CATALOG);
-        texts.replace(CATALOG, catalog.revision(), catalog.text());
+        NamedValue.Stored<String> catalog = texts.read(CATALOG);
+        texts.replace(CATALOG, catalog.revision(), catalog.value());
     }
 }

@@ -1,6 +1,8 @@
 package io.coffer.gateway.api.minio;
 
 import io.coffer.gateway.access.identity.EntityLimits;
+import io.coffer.gateway.core.json.JsonException;
+import io.coffer.gateway.core.json.JsonReader;
 import io.coffer.gateway.core.policy.MinioDialect;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -23,10 +25,6 @@ import tools.jackson.databind.node.ObjectNode;
  * is the same as a missing field. No error repeats a value, because it may be a secret.
  */
 final class Fields {
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .build();
-
     private static final int LAST_YEAR = 9999;
 
     private final Map<String, JsonNode> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -34,8 +32,8 @@ final class Fields {
     Fields(byte[] body) throws MinioException {
         JsonNode document;
         try {
-            document = JSON.readTree(body);
-        } catch (JacksonException e) {
+            document = JsonReader.tree(body);
+        } catch (JsonException e) {
             throw MinioException.badBody("it is not well-formed JSON");
         }
         if (!document.isObject()) {

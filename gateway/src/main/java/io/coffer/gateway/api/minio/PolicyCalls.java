@@ -5,6 +5,7 @@ import io.coffer.common.metadata.identity.ManagedPolicy;
 import io.coffer.gateway.access.identity.EntityLimits;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.json.JsonReader;
 import io.coffer.gateway.core.policy.MinioDialect;
 import java.io.IOException;
 import java.util.Optional;
@@ -98,7 +99,7 @@ final class PolicyCalls {
 
     /** A stored document, as its writer gave it. Its statements are a list, which is the only form that MinIO's clients read. */
     static JsonNode parse(String document) {
-        JsonNode policy = JsonMapper.shared().readTree(document);
+        JsonNode policy = JsonReader.checkedTree(document);
         JsonNode statement = policy.path("Statement");
         if (statement.isObject()) {
             ((ObjectNode) policy).putArray("Statement").add(statement);

@@ -97,30 +97,7 @@ public final class S3Service implements ExchangeHandler {
             RequestObserver observer,
             AuditLog audit,
             AccessLog accessLog,
-            Shares shares) {
-        /** Without access logs, and with memory of its own. */
-        public Parts(
-                RequestIds ids,
-                SenderCheck senders,
-                AccessCheck access,
-                BucketCache buckets,
-                BucketDocuments documents,
-                SwitchSource switches,
-                RequestObserver observer,
-                AuditLog audit) {
-            this(
-                    ids,
-                    senders,
-                    access,
-                    buckets,
-                    documents,
-                    switches,
-                    observer,
-                    audit,
-                    AccessLog.NONE,
-                    Shares.standard());
-        }
-    }
+            Shares shares) {}
 
     /** @throws IllegalArgumentException if two of the operations could answer the same request */
     public S3Service(S3Settings settings, Parts parts, List<? extends Operation> operations) {

@@ -1,6 +1,8 @@
 package io.coffer.gateway.core.header;
 
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.json.JsonException;
+import io.coffer.gateway.core.json.JsonReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -16,10 +18,6 @@ import tools.jackson.databind.json.JsonMapper;
 public final class EncryptionContext {
     public static final String HEADER = "x-amz-server-side-encryption-context";
 
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .build();
-
     private EncryptionContext() {}
 
     /** A header's value as JSON with ascending names; empty for a context without any. InvalidArgument. */
@@ -29,7 +27,7 @@ public final class EncryptionContext {
                     .newDecoder()
                     .decode(ByteBuffer.wrap(Base64.getDecoder().decode(header)))
                     .toString();
-            JsonNode document = JSON.readTree(text);
+            JsonNode document = JsonReader.tree(text);
             if (!document.isObject()) {
                 throw invalid(header);
             }
@@ -40,8 +38,8 @@ public final class EncryptionContext {
                 }
                 context.put(entry.getKey(), entry.getValue().asString());
             }
-            return context.isEmpty() ? "" : JSON.writeValueAsString(context);
-        } catch (IllegalArgumentException | CharacterCodingException | JacksonException e) {
+            return context.isEmpty() ? "" : JsonMapper.shared().writeValueAsString(context);
+        } catch (IllegalArgumentException | CharacterCodingException | JsonException e) {
             throw invalid(header);
         }
     }

@@ -13,12 +13,15 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads JSON (RFC 8259) without any leniency: a name that comes twice would let two readers understand one document differently. The
+ * Reads all JSON (RFC 8259) that clients send, without any leniency: a repeated name would let two readers understand one document differently. The
  * document's length is bounded by the caller, its depth here.
  */
 public final class JsonReader {
@@ -32,7 +35,52 @@ public final class JsonReader {
 
     private static final Pattern ESCAPED = Pattern.compile("\\\\(.)", Pattern.DOTALL);
 
+    /** Built on first use, because most requests need no tree. */
+    private static final class Trees {
+        static final JsonMapper MAPPER = JsonMapper.builder(FACTORY)
+                .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .build();
+    }
+
     private JsonReader() {}
+
+    /** Like {@link #read(String)}, but returns a tree that can be changed and written again. */
+    public static JsonNode tree(String text) throws JsonException {
+        // Only this pass says which name is repeated.
+        read(text);
+        try {
+            return checkedTree(text);
+        } catch (JacksonException e) {
+            throw notJson();
+        }
+    }
+
+    /** Reads a tree by the same rules. An empty document is a missing node. The error quotes nothing, so the document may hold secrets. */
+    public static JsonNode tree(byte[] document) throws JsonException {
+        try {
+            return Trees.MAPPER.readTree(document);
+        } catch (JacksonException e) {
+            throw notJson();
+        }
+    }
+
+    /** The tree of a text that has passed this reader before, such as a stored policy. */
+    public static JsonNode checkedTree(String text) {
+        return Trees.MAPPER.readTree(text);
+    }
+
+    /** Reads a record by the same rules. Returns null for the document {@code null}. */
+    public static <T> @Nullable T value(byte[] document, Class<T> type) throws JsonException {
+        try {
+            return Trees.MAPPER.readValue(document, type);
+        } catch (JacksonException e) {
+            throw notJson();
+        }
+    }
+
+    private static JsonException notJson() {
+        return JsonException.malformed("it is not well-formed");
+    }
 
     public static Json read(String text) throws JsonException {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {

@@ -1,5 +1,6 @@
 package io.coffer.gateway.core.outbound;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -9,6 +10,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -19,18 +23,19 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** The certificate authorities that are believed when a server says who it is. Thread-safe. */
+/** The certificate authorities that outgoing TLS connections trust. Thread-safe. */
 public final class Trust {
     /** The authorities of the Java runtime, which are loaded when they are first needed. */
-    public static final Trust SYSTEM = new Trust(() -> (SSLSocketFactory) SSLSocketFactory.getDefault(), null);
+    public static final Trust SYSTEM = new Trust(null, null);
 
-    private final Supplier<SSLSocketFactory> factory;
+    /** Null for the default context of the Java runtime. */
+    private final @Nullable SSLContext context;
 
     /** Null for the authorities of the Java runtime. */
     private final TrustManager @Nullable [] managers;
 
-    private Trust(Supplier<SSLSocketFactory> factory, TrustManager @Nullable [] managers) {
-        this.factory = factory;
+    private Trust(@Nullable SSLContext context, TrustManager @Nullable [] managers) {
+        this.context = context;
         this.managers = managers;
     }
 
@@ -40,34 +45,66 @@ public final class Trust {
             return SYSTEM;
         }
         try (InputStream pem = Files.newInputStream(Path.of(caFile))) {
-            KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
-            authorities.load(null, null);
-            for (Certificate certificate :
-                    CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-                authorities.setCertificateEntry("authority-" + authorities.size(), certificate);
-            }
-            if (authorities.size() == 0) {
+            List<Certificate> authorities = parse(pem);
+            if (authorities.isEmpty()) {
                 throw new GeneralSecurityException("it holds no certificate");
             }
-            TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            managers.init(authorities);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, managers.getTrustManagers(), null);
-            return new Trust(context::getSocketFactory, managers.getTrustManagers());
+            return of(authorities);
         } catch (IOException | GeneralSecurityException e) {
             throw new IOException("the certificate authorities in " + caFile + " cannot be read: " + e, e);
         }
     }
 
-    /** The same authorities, for connections that show a client's certificate to servers that ask for one. */
+    /** Only the authorities in this PEM text. */
+    public static Trust ofPem(byte[] pem) throws GeneralSecurityException, IOException {
+        return of(parse(new ByteArrayInputStream(pem)));
+    }
+
+    /** The authorities in this PEM text and those of the Java runtime. */
+    public static Trust ofPemAndSystem(byte[] pem) throws GeneralSecurityException, IOException {
+        List<Certificate> authorities = parse(new ByteArrayInputStream(pem));
+        authorities.addAll(List.of(((X509TrustManager) managersOf(null)[0]).getAcceptedIssuers()));
+        return of(authorities);
+    }
+
+    private static List<Certificate> parse(InputStream pem) throws GeneralSecurityException {
+        return new ArrayList<>(CertificateFactory.getInstance("X.509").generateCertificates(pem));
+    }
+
+    private static Trust of(List<Certificate> authorities) throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        for (Certificate certificate : authorities) {
+            store.setCertificateEntry("authority-" + store.size(), certificate);
+        }
+        return of(null, managersOf(store));
+    }
+
+    private static Trust of(KeyManager @Nullable [] identity, TrustManager @Nullable [] managers) throws GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(identity, managers, null);
+        return new Trust(context, managers);
+    }
+
+    /** @param authorities null for those of the Java runtime */
+    private static TrustManager[] managersOf(@Nullable KeyStore authorities) throws GeneralSecurityException {
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(authorities);
+        return factory.getTrustManagers();
+    }
+
+    /** The same authorities, for connections that present a client certificate to servers that ask for one. */
     public Trust showing(KeyManager[] identity) throws IOException {
         try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(identity, managers, null);
-            return new Trust(context::getSocketFactory, managers);
+            return of(identity, managers);
         } catch (GeneralSecurityException e) {
             throw new IOException("the client's certificate cannot be used: " + e, e);
         }
+    }
+
+    /** For the HTTP client of the JDK; empty if its default context applies. */
+    public Optional<SSLContext> context() {
+        return Optional.ofNullable(context);
     }
 
     /**
@@ -76,7 +113,8 @@ public final class Trust {
      */
     public SSLSocket secure(Socket connected, String host) throws IOException {
         try {
-            SSLSocket socket = (SSLSocket) factory.get().createSocket(connected, host, connected.getPort(), true);
+            SSLSocketFactory factory = context == null ? (SSLSocketFactory) SSLSocketFactory.getDefault() : context.getSocketFactory();
+            SSLSocket socket = (SSLSocket) factory.createSocket(connected, host, connected.getPort(), true);
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             socket.setSSLParameters(parameters);

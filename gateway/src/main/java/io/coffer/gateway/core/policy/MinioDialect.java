@@ -83,10 +83,8 @@ public final class MinioDialect {
 
     private static JsonNode read(String text) {
         try {
-            // The tree would keep only the last of two members with one name.
-            JsonReader.read(text);
-            return JsonMapper.shared().readTree(text);
-        } catch (JsonException | JacksonException e) {
+            return JsonReader.tree(text);
+        } catch (JsonException e) {
             return JsonMapper.shared().missingNode();
         }
     }

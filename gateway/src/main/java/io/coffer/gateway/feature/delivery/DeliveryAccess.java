@@ -11,15 +11,13 @@ import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Level;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
-import io.coffer.gateway.feature.delivery.cache.Recent;
 import io.coffer.gateway.store.kms.KeyStore;
+import io.coffer.gateway.store.metadata.Recent;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /** Tells to whom a bucket's delivery host is open, from its switches and from the state of its owner. Thread-safe. */
 public final class DeliveryAccess {
-    /** About what a remembered account takes of the heap. */
-    private static final int ACCOUNT_BYTES = 200;
 
     private static final String DISABLED = "The account that owns this bucket, or its tenant, is disabled.";
 
@@ -65,7 +63,7 @@ public final class DeliveryAccess {
     public DeliveryAccess(Accounts accounts, KeyStore keys, InstantSource clock) {
         this.keys = keys;
         this.accounts = accounts;
-        this.owners = new Recent<>(clock, _ -> ACCOUNT_BYTES, _ -> 0);
+        this.owners = new Recent<>(clock);
     }
 
     Owner ownerOf(Bucket bucket) throws RequestException {

@@ -10,6 +10,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.delivery.cache.ObjectCache;
 import io.coffer.gateway.feature.delivery.cache.Purges;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.NamedValue;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -18,44 +19,19 @@ import org.slf4j.LoggerFactory;
 /** The orders to empty the caches, which are a named value of the cluster. Thread-safe. */
 public final class PurgeOrders {
     private static final Logger LOG = LoggerFactory.getLogger(PurgeOrders.class);
-    private static final String NAME = "delivery-purges";
     private static final Duration INTERVAL = Duration.ofSeconds(1);
-    private static final int MAX_ATTEMPTS = 32;
 
-    private final MetadataService metadata;
-
-    private record Stored(long revision, Purges purges) {}
+    private final NamedValue<Purges> orders;
 
     public PurgeOrders(MetadataService metadata) {
-        this.metadata = metadata;
+        this.orders = new NamedValue<>(metadata, "delivery-purges", Purges.NONE, Purges::decode, Purges::encode);
     }
 
-    /** Tells all gateways to drop what they hold of the keys that begin with the prefix. */
+    /** Tells all gateways to drop the cached objects whose keys begin with the prefix. */
     public void add(Bucket bucket, String prefix) throws RequestException {
-        for (int attempt = 1; ; attempt++) {
-            Stored before = read();
-            try {
-                metadata.submit(new ClusterCommand.SetDocument(
-                        NAME,
-                        before.revision(),
-                        before.purges().with(bucket.id(), prefix).encode()));
-                return;
-            } catch (RefusedException e) {
-                if (e.refusal() != Refusal.STALE_EPOCH || attempt == MAX_ATTEMPTS) {
-                    throw Refusals.toS3(e);
-                }
-            }
-        }
-    }
-
-    private Stored read() throws RequestException {
         try {
-            DocumentReply reply = metadata.query(new ClusterQuery.GetDocument(NAME));
-            return new Stored(reply.revision(), Purges.decode(reply.value()));
+            orders.update(purges -> purges.with(bucket.id(), prefix));
         } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
-                return new Stored(0, Purges.NONE);
-            }
             throw Refusals.toS3(e);
         }
     }
@@ -63,7 +39,7 @@ public final class PurgeOrders {
     /** Applies the new orders to a cache. One that holds nothing costs no call. */
     public void applyTo(ObjectCache cache) throws RequestException {
         if (cache.isInUse()) {
-            cache.purge(read().purges());
+            cache.purge(orders.read().value());
         }
     }
 

@@ -8,11 +8,13 @@ import io.coffer.gateway.core.host.HostNames;
 import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.HostCertificate;
 import io.coffer.gateway.core.http.TlsIdentity;
+import io.coffer.gateway.store.metadata.NamedValue;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
@@ -90,9 +92,9 @@ public final class DomainWatch {
         looking.lock();
         try {
             HostNames names = configured.refreshed();
-            DocumentReply stored = documents.list();
+            NamedValue.Stored<NavigableMap<String, Domain>> stored = documents.list();
             if (stored.revision() != revision || !names.equals(reserved)) {
-                List<Domain> domains = DomainCodec.decode(stored.value()).values().stream()
+                List<Domain> domains = stored.value().values().stream()
                         .filter(domain -> isFree(domain, names))
                         .toList();
                 hosts = domains.stream().collect(Collectors.toUnmodifiableMap(Domain::name, Domain::match));
@@ -100,7 +102,7 @@ public final class DomainWatch {
                 revision = stored.revision();
                 reserved = names;
             }
-        } catch (RefusedException | RequestException e) {
+        } catch (RequestException e) {
             LOG.debug("can't look at the domains: {}", e.getMessage());
         } catch (RuntimeException e) {
             LOG.error("can't take over the domains", e);
@@ -117,7 +119,7 @@ public final class DomainWatch {
         return free;
     }
 
-    private void openCertificates(List<Domain> domains) throws RefusedException, RequestException {
+    private void openCertificates(List<Domain> domains) throws RequestException {
         Map<String, Opened> opened = new HashMap<>();
         for (Domain domain : domains) {
             Opened known = certificates.get(domain.name());

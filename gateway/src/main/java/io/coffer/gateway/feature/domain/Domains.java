@@ -44,11 +44,11 @@ public final class Domains {
     }
 
     /** By name. */
-    public NavigableMap<String, Domain> all() throws RefusedException, RequestException {
-        return DomainCodec.decode(documents.list().value());
+    public NavigableMap<String, Domain> all() throws RequestException {
+        return documents.list().value();
     }
 
-    public Domain get(String typed) throws DomainException, RefusedException, RequestException {
+    public Domain get(String typed) throws DomainException, RequestException {
         return existing(all(), DomainName.of(typed));
     }
 

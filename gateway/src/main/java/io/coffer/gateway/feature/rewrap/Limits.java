@@ -7,9 +7,6 @@ final class Limits {
     /** Rewraps that the document keeps: the oldest finished one makes room. */
     static final int MAX_REWRAPS = 100;
 
-    /** Changes of the document that may come in between. */
-    static final int MAX_ATTEMPTS = 8;
-
     /** How often the driver notes how far it is, and so how much a successor does again. */
     static final Duration NOTE_PERIOD = Duration.ofSeconds(2);
 

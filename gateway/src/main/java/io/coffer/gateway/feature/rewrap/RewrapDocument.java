@@ -10,61 +10,27 @@ import io.coffer.common.metadata.encryption.RewrapCodec;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.kms.KeyStoreException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.NamedValue;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.util.List;
 
-/**
- * How far rewraps are, as it is kept: one document of the cluster in the system group, changed by compare and set. Layout: {@code
- * docs/internals/formats/key-store.md}. Thread-safe.
- */
+/** The progress of all rewraps, as a named value of the cluster. Layout: {@code docs/internals/formats/key-store.md}. Thread-safe. */
 final class RewrapDocument {
-    private static final String NAME = "key-rewraps";
-
-    private final MetadataService metadata;
-
-    private record Found(long revision, List<KeyRewrap> rewraps) {}
-
-    /** A change of the rewraps. */
-    @FunctionalInterface
-    interface Change {
-        List<KeyRewrap> of(List<KeyRewrap> rewraps) throws KeyStoreException;
-    }
+    private final NamedValue<List<KeyRewrap>> rewraps;
 
     RewrapDocument(MetadataService metadata) {
-        this.metadata = metadata;
+        this.rewraps = new NamedValue<>(metadata, "key-rewraps", List.of(), RewrapCodec::decode, RewrapCodec::encode);
     }
 
     List<KeyRewrap> read() throws RequestException {
-        return find().rewraps;
+        return rewraps.read().value();
     }
 
-    private Found find() throws RequestException {
+    void change(NamedValue.Change<List<KeyRewrap>, KeyStoreException> change) throws RequestException, KeyStoreException {
         try {
-            DocumentReply reply = metadata.query(new ClusterQuery.GetDocument(NAME));
-            return new Found(reply.revision(), RewrapCodec.decode(reply.value()));
+            rewraps.update(change);
         } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
-                return new Found(0, List.of());
-            }
             throw Refusals.toS3(e);
-        }
-    }
-
-    void change(Change change) throws RequestException, KeyStoreException {
-        for (int attempt = 1; ; attempt++) {
-            Found found = find();
-            List<KeyRewrap> changed = change.of(found.rewraps);
-            if (changed.equals(found.rewraps)) {
-                return;
-            }
-            try {
-                metadata.submit(new ClusterCommand.SetDocument(NAME, found.revision, RewrapCodec.encode(changed)));
-                return;
-            } catch (RefusedException e) {
-                if (e.refusal() != Refusal.STALE_EPOCH || attempt == Limits.MAX_ATTEMPTS) {
-                    throw Refusals.toS3(e);
-                }
-            }
         }
     }
 }

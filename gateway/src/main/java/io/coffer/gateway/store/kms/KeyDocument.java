@@ -1,11 +1,15 @@
 package io.coffer.gateway.store.kms;
 
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.encryption.KeyStoreCodec;
 import io.coffer.common.metadata.encryption.KeyUsers;
 import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.store.kms.SystemDocument.Found;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.NamedValue;
+import io.coffer.gateway.store.metadata.NamedValue.Stored;
+import io.coffer.gateway.store.metadata.Refusals;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -21,8 +25,8 @@ final class KeyDocument {
     /** How old what is recalled may be: a key that was disabled is used no longer than that. */
     private static final long MAX_AGE_MILLIS = 1000;
 
-    private final SystemDocument<List<MasterKey>> keys;
-    private final SystemDocument<Map<UUID, KeyUsers>> users;
+    private final NamedValue<List<MasterKey>> keys;
+    private final NamedValue<Map<UUID, KeyUsers>> users;
     private final InstantSource clock;
     private volatile Seen last = new Seen(0, 0, List.of(), Long.MIN_VALUE);
 
@@ -35,28 +39,8 @@ final class KeyDocument {
     }
 
     KeyDocument(MetadataService metadata, InstantSource clock) {
-        this.keys = new SystemDocument<>(metadata, "key-store", List.of(), new SystemDocument.Codec<>() {
-            @Override
-            public List<MasterKey> decode(ByteBuffer document) {
-                return KeyStoreCodec.decodeKeys(document);
-            }
-
-            @Override
-            public ByteBuffer encode(List<MasterKey> value) {
-                return KeyStoreCodec.encode(value);
-            }
-        });
-        this.users = new SystemDocument<>(metadata, "key-users", Map.of(), new SystemDocument.Codec<>() {
-            @Override
-            public Map<UUID, KeyUsers> decode(ByteBuffer document) {
-                return KeyStoreCodec.decodeUsers(document);
-            }
-
-            @Override
-            public ByteBuffer encode(Map<UUID, KeyUsers> value) {
-                return KeyStoreCodec.encodeUsers(value);
-            }
-        });
+        this.keys = new NamedValue<>(metadata, "key-store", List.of(), KeyStoreCodec::decodeKeys, KeyStoreCodec::encode);
+        this.users = new NamedValue<>(metadata, "key-users", Map.of(), KeyStoreCodec::decodeUsers, KeyStoreCodec::encodeUsers);
         this.clock = clock;
     }
 
@@ -70,13 +54,13 @@ final class KeyDocument {
     /** The keys as they are now. */
     List<MasterKey> find() throws RequestException {
         long now = clock.millis();
-        Found<List<MasterKey>> found = keys.find();
-        return learn(found, users.find(), now);
+        Stored<List<MasterKey>> found = keys.read();
+        return learn(found, users.read(), now);
     }
 
     /** An answer that was overtaken by a change says nothing new. */
     private synchronized List<MasterKey> learn(
-            Found<List<MasterKey>> found, Found<Map<UUID, KeyUsers>> theirs, long askedMillis) {
+            Stored<List<MasterKey>> found, Stored<Map<UUID, KeyUsers>> theirs, long askedMillis) {
         List<MasterKey> joined = found.value().stream()
                 .map(key -> key.withUsers(theirs.value().getOrDefault(key.id(), KeyUsers.ANYBODY)))
                 .toList();
@@ -86,20 +70,28 @@ final class KeyDocument {
         return joined;
     }
 
-    /** Makes a change to the keys as they are; returns them as they are then. */
+    /** Changes the current keys and returns the result. */
     List<MasterKey> change(Change change) throws RequestException, KeyStoreException {
-        Found<List<MasterKey>> changed = keys.change(found -> {
-            Map<UUID, KeyUsers> theirs = users.find().value();
+        try {
+ Stored<List<MasterKey>> changed = keys.update(found -> {
+            Map<UUID, KeyUsers> theirs = users.read().value();
             List<MasterKey> before = found.stream()
                     .map(key -> key.withUsers(theirs.getOrDefault(key.id(), KeyUsers.ANYBODY)))
                     .toList();
             List<MasterKey> after = change.of(before);
             Map<UUID, KeyUsers> given = usersOf(after);
             given.entrySet().removeAll(usersOf(before).entrySet());
-            users.change(known -> with(known, given));
+            users.update(known -> with(known, given));
             return after.stream().map(key -> key.withUsers(KeyUsers.ANYBODY)).toList();
         });
-        return learn(changed, users.find(), clock.millis());
+        return learn(changed, users.read(), clock.millis());
+        } catch (RefusedException e) {
+            // A named value has room for about 1,500 versions of keys.
+            if (e.refusal() == Refusal.INVALID_ARGUMENT) {
+                throw new KeyStoreException(KeyStoreException.Reason.FULL, "the key store has no room for more");
+            }
+            throw Refusals.toS3(e);
+        }
     }
 
     private static Map<UUID, KeyUsers> usersOf(List<MasterKey> keys) {

@@ -24,33 +24,23 @@ public final class AccountDocuments {
         this.kind = kind;
     }
 
-    /** What is set for the account; null when nothing is. */
+    /** The account's setting; null if it has none. */
     public @Nullable ByteBuffer find(AccountId account) throws RequestException {
-        DocumentReply stored = ask(account);
-        return stored == null || !stored.value().hasRemaining() ? null : stored.value();
+        ByteBuffer stored = of(account).read().value();
+        return stored.hasRemaining() ? stored : null;
     }
 
-    private @Nullable DocumentReply ask(AccountId account) throws RequestException {
-        try {
-            return metadata.query(new ClusterQuery.GetDocument(kind + account.value()));
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
-                return null;
-            }
-            throw Refusals.toS3(e);
-        }
-    }
-
-    /** @param value null to have none */
+    /** @param value null to remove the setting */
     public void set(AccountId account, @Nullable ByteBuffer value) throws RequestException {
-        DocumentReply now = ask(account);
+        ByteBuffer next = value == null ? ByteBuffer.allocate(0) : value;
         try {
-            metadata.submit(new ClusterCommand.SetDocument(
-                    kind + account.value(),
-                    now == null ? 0 : now.revision(),
-                    value == null ? ByteBuffer.allocate(0) : value));
+            of(account).rewrite(_ -> next);
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }
+    }
+
+    private NamedValue<ByteBuffer> of(AccountId account) {
+        return NamedValue.ofBytes(metadata, kind + account.value());
     }
 }

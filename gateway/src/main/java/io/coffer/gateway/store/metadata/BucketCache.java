@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  * remembered of a deleted one does no harm to objects: its partitions are closed and refuse whatever still names them. Thread-safe.
  */
 public final class BucketCache {
-    /** How old what is recalled may be. */
-    static final long MAX_AGE_MILLIS = 1000;
+    /** This cache is no {@link Recent}, because it merges entries by revision and finds them under several names. */
+    static final long MAX_AGE_MILLIS = Recent.MAX_AGE_MILLIS;
 
     /** About half a kilobyte each. */
-    static final int MAX_REMEMBERED = 10_000;
+    private static final int MAX_REMEMBERED = 10_000;
 
     private final BucketQuestions questions;
     private final OwnerTenants owners;

@@ -11,26 +11,16 @@ import java.time.InstantSource;
 /** The tenants of the accounts that own buckets, each as it was at most a second ago. Thread-safe. */
 final class OwnerTenants {
     private final MetadataService metadata;
-    private final InstantSource clock;
-    private final BoundedCache<AccountId, Seen> seen = BoundedCache.ofEntries(BucketCache.MAX_REMEMBERED);
-
-    private record Seen(String tenant, long askedMillis) {}
+    private final Recent<AccountId, String> tenants;
 
     OwnerTenants(MetadataService metadata, InstantSource clock) {
         this.metadata = metadata;
-        this.clock = clock;
+        this.tenants = new Recent<>(clock);
     }
 
     /** Empty if the account has no tenant, or is gone. */
     String tenantOf(AccountId owner) throws RequestException {
-        long now = clock.millis();
-        Seen last = seen.get(owner);
-        if (last != null && now >= last.askedMillis && now - last.askedMillis < BucketCache.MAX_AGE_MILLIS) {
-            return last.tenant;
-        }
-        String tenant = ask(owner);
-        seen.put(owner, new Seen(tenant, now));
-        return tenant;
+        return tenants.get(owner, () -> ask(owner));
     }
 
     private String ask(AccountId owner) throws RequestException {

@@ -14,6 +14,7 @@ import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
@@ -43,7 +44,7 @@ final class AuthorizerTest {
     private static final Target KEY = new Target.ObjectTarget("bucket", "key");
 
     private final FakeResources resources = new FakeResources();
-    private final Authorizer authorizer = new Authorizer(resources);
+    private final Authorizer authorizer = new Authorizer(resources, Shares.standard());
 
     private static Request by(Identity identity, QueryParameters query) {
         return AuthFixture.sentBy(

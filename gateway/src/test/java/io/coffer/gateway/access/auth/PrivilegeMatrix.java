@@ -18,6 +18,7 @@ import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.acl.AclMode;
@@ -170,7 +171,7 @@ public final class PrivilegeMatrix {
             resources.policyOf("bucket", policy(rules, versionId != null));
             for (AclMode mode : modes) {
                 resources.switches = Switches.of(Layer.EMPTY.with(Switch.ACL_MODE, mode));
-                Authorizer authorizer = new Authorizer(resources);
+                Authorizer authorizer = new Authorizer(resources, Shares.standard());
                 for (ObjectOwnership ownership : ObjectOwnership.values()) {
                     for (Block block : Block.values()) {
                         resources.accountBlock = block(block, true);
@@ -351,7 +352,7 @@ public final class PrivilegeMatrix {
 
     /** What needs no bucket is for every account, and for nobody else. */
     public static void checkService(OperationSpec spec) throws RequestException {
-        Authorizer authorizer = new Authorizer(new FakeResources());
+        Authorizer authorizer = new Authorizer(new FakeResources(), Shares.standard());
         for (Who who : Who.values()) {
             AccessQuestion request =
                     new AccessQuestion(REQUESTS.get(who), spec.actions(), new Target.Service(), null, null);

@@ -21,6 +21,7 @@ import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
@@ -60,7 +61,7 @@ final class RequestFactsTest {
             BucketSettings.UNSET.with(new BucketSetting.OwnershipControls(ObjectOwnership.OBJECT_WRITER)));
 
     private final FakeResources resources = new FakeResources();
-    private final Authorizer authorizer = new Authorizer(resources);
+    private final Authorizer authorizer = new Authorizer(resources, Shares.standard());
 
     private static QueryParameters query(String text) {
         List<QueryParameters.Parameter> parameters = new ArrayList<>();

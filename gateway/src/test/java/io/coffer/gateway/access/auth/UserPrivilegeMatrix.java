@@ -19,6 +19,7 @@ import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.error.RequestException;
@@ -51,7 +52,7 @@ public final class UserPrivilegeMatrix {
     private final List<Need> needs;
     private final Target target;
     private final FakeResources resources = new FakeResources();
-    private final Authorizer authorizer = new Authorizer(resources);
+    private final Authorizer authorizer = new Authorizer(resources, Shares.standard());
     private int cells;
 
     private enum Kind {

@@ -20,6 +20,7 @@ import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
@@ -77,7 +78,7 @@ abstract class IdentityFixture {
     final Identities gateway(SwitchSource limits) {
         MetadataService metadata = new MetadataService(group, clock, Random::new, Duration.ofMillis(50));
         return Identities.of(
-                metadata, new ClusterCredentials(metadata, sealer, clock), sealer, limits, clock, new SecureRandom());
+                metadata, new ClusterCredentials(metadata, sealer, clock), sealer, limits, clock, new SecureRandom(), Shares.standard());
     }
 
     User user(Account account, String name, String... builtIn) throws RequestException {

@@ -16,6 +16,7 @@ import io.coffer.gateway.access.auth.StoredFacts;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.RequestIds;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.api.s3.S3Service;
 import io.coffer.gateway.api.s3.S3Settings;
@@ -27,6 +28,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.switches.TestSwitches;
+import io.coffer.gateway.feature.accesslog.AccessLog;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.metadata.BucketCache;
@@ -146,7 +148,7 @@ final class StoredCallersMatrixTest extends IdentityFixture {
                 documents,
                 new AccountBlocks(metadata, clock),
                 new KeyStore(metadata, RootKeys.NONE, "us-east-1", clock, new SecureRandom()),
-                TestSwitches.of()));
+                TestSwitches.of()), Shares.standard());
         // A form is signed in its body, and then decided about as PutObject is.
         List<Stand> operations = CatalogFixture.CATALOG.operations().stream()
                 .filter(operation -> !operation.spec().name().equals("PostObject"))
@@ -162,7 +164,7 @@ final class StoredCallersMatrixTest extends IdentityFixture {
                         documents,
                         TestSwitches.of(),
                         answered -> {},
-                        AuditLog.NONE),
+                        AuditLog.NONE, AccessLog.NONE, Shares.standard()),
                 operations);
         assertThat(operations).hasSizeGreaterThan(50);
         for (Sender sender : senders()) {

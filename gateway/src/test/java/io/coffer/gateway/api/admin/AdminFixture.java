@@ -27,6 +27,7 @@ import io.coffer.gateway.access.request.RequestIds;
 import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.access.settings.ProfileChanges;
 import io.coffer.gateway.access.settings.Profiles;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.s3.FakeExchange;
@@ -95,7 +96,7 @@ abstract class AdminFixture {
     final BackupJobs backups = new BackupJobs(group, sealer.sealer(), clock, random);
     final ClusterCredentials credentials = new ClusterCredentials(metadata, sealer, clock);
     final Profiles profiles = new Profiles(metadata, new BucketDocuments(metadata), Layer.EMPTY, clock);
-    final Identities identities = Identities.of(metadata, credentials, sealer, profiles, clock, new SecureRandom());
+    final Identities identities = Identities.of(metadata, credentials, sealer, profiles, clock, new SecureRandom(), Shares.standard());
     final List<AuditEvent> events = new ArrayList<>();
     final Domains domains =
             new Domains(metadata, sealer.sealer(), new Hosts(profiles, List.of("s3.example.com")), clock);
@@ -143,7 +144,7 @@ abstract class AdminFixture {
                             new BucketDocuments(metadata),
                             new AccountBlocks(metadata, clock),
                             masterKeys,
-                            profiles)),
+                            profiles), Shares.standard()),
                     Outbound.DEFAULT,
                     sealer.sealer()),
             new Verifier(

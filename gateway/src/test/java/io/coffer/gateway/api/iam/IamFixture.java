@@ -25,6 +25,7 @@ import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.identity.Sessions;
 import io.coffer.gateway.access.request.RequestIds;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.api.iam.query.QueryApi;
 import io.coffer.gateway.api.iam.query.QueryClient;
 import io.coffer.gateway.api.iam.query.QueryClient.Key;
@@ -82,7 +83,7 @@ abstract class IamFixture {
                 new MetadataService(group, clock, ThreadLocalRandom::current, Duration.ofMillis(100));
         SecretSealer sealer = new SecretSealer(new Sealer(new byte[32], random));
         credentials = new ClusterCredentials(metadata, sealer, clock);
-        identities = Identities.of(metadata, credentials, sealer, TestSwitches.of(), clock, random);
+        identities = Identities.of(metadata, credentials, sealer, TestSwitches.of(), clock, random, Shares.standard());
         ResourceFacts facts = new StoredFacts(
                 metadata,
                 new BucketDocuments(metadata),

@@ -17,6 +17,7 @@ import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.request.RequestIds;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestException;
@@ -63,7 +64,7 @@ final class KeystoneFixture implements AutoCloseable {
                 new MetadataService(group, clock, ThreadLocalRandom::current, Duration.ofMillis(100));
         SecretSealer sealer = new SecretSealer(new Sealer(new byte[32], random));
         this.identities =
-                Identities.of(metadata, new ClusterCredentials(metadata, sealer, clock), sealer, limits, clock, random);
+                Identities.of(metadata, new ClusterCredentials(metadata, sealer, clock), sealer, limits, clock, random, Shares.standard());
         this.handler = new KeystoneService(
                         new RequestIds(clock, ThreadLocalRandom::current), identities, events::add, clock)
                 .before(passedOn::add);

@@ -21,6 +21,7 @@ import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.RequestIds;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestException;
@@ -75,7 +76,7 @@ final class MinioFixture implements AutoCloseable {
                 new MetadataService(metadata, clock, ThreadLocalRandom::current, Duration.ofMillis(200));
         SecretSealer sealer = new SecretSealer(new Sealer(new byte[32], RANDOM));
         this.identities = Identities.of(
-                service, new ClusterCredentials(service, sealer, clock), sealer, TestSwitches.of(), clock, RANDOM);
+                service, new ClusterCredentials(service, sealer, clock), sealer, TestSwitches.of(), clock, RANDOM, Shares.standard());
         Protections protections =
                 new Protections(service, new ClusterMapCache(service, clock), "replica-3", Duration.ZERO);
         this.info = new ServerInfo(service, protections, "1.2.3", clock);

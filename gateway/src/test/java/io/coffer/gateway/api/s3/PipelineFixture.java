@@ -118,7 +118,7 @@ final class PipelineFixture implements AutoCloseable {
                 new S3Service.Parts(
                         new RequestIds(clock, () -> random),
                         new Authenticator(auth, keys),
-                        new Authorizer(resources),
+                        new Authorizer(resources, Shares.standard()),
                         new BucketCache(metadata, clock),
                         new BucketDocuments(metadata),
                         SwitchSource.of(() -> switches),

@@ -15,15 +15,18 @@ import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.NamedValue;
 import java.util.Comparator;
 import java.util.List;
 
-/** Orphaned chunks that wait for an operator's word, in the admin interface. Thread-safe. */
+/** Orphaned chunks that wait for an operator's approval, in the admin interface. Thread-safe. */
 final class OrphanOperations {
     private final MetadataService metadata;
+    private final NamedValue<HeldOrphans> orphans;
 
     OrphanOperations(MetadataService metadata) {
         this.metadata = metadata;
+        this.orphans = new NamedValue<>(metadata, HeldOrphans.NAME, HeldOrphans.NONE, HeldOrphans::decode, HeldOrphans::encode);
     }
 
     record ListedOrphans(
@@ -50,22 +53,8 @@ final class OrphanOperations {
         }
     }
 
-    private record Kept(long revision, HeldOrphans held) {}
-
-    private Kept kept() throws RefusedException, RequestException {
-        try {
-            DocumentReply document = metadata.query(new ClusterQuery.GetDocument(HeldOrphans.NAME));
-            return new Kept(document.revision(), HeldOrphans.decode(document.value()));
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
-                return new Kept(0, HeldOrphans.NONE);
-            }
-            throw e;
-        }
-    }
-
-    HeldOrphans held() throws RefusedException, RequestException {
-        return kept().held();
+    HeldOrphans held() throws RequestException {
+        return orphans.read().value();
     }
 
     Page<ListedOrphans> list(AdminRequest request) throws RefusedException, RequestException {
@@ -76,11 +65,13 @@ final class OrphanOperations {
                 .toList());
     }
 
-    /** An operator's word: what was held on a disk may be deleted, once. */
+    /** Approves the deletion of the orphans that are held on a disk, once. */
     void delete(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        String named = request.path("disk");
-        Kept kept = kept();
-        List<HeldOrphans.Item> items = kept.held().items().stream()
+        orphans.rewrite(held -> allow(held, request.path("disk")));
+    }
+
+    private static HeldOrphans allow(HeldOrphans held, String named) throws AdminException {
+        List<HeldOrphans.Item> items = held.items().stream()
                 .filter(item -> item.disk().toString().equals(named))
                 .toList();
         if (items.isEmpty()) {
@@ -92,9 +83,6 @@ final class OrphanOperations {
                     "OlderThanMetadata",
                     "these chunks are older than the metadata, which can't know of them: see docs/operate/recover.md");
         }
-        metadata.submit(new ClusterCommand.SetDocument(
-                HeldOrphans.NAME,
-                kept.revision(),
-                kept.held().allow(items.getFirst().disk()).encode()));
+        return held.allow(items.getFirst().disk());
     }
 }

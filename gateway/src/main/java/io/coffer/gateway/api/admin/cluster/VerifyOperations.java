@@ -7,6 +7,8 @@ import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.VersionIds;
+import io.coffer.gateway.core.json.JsonException;
+import io.coffer.gateway.core.json.JsonReader;
 import io.coffer.gateway.feature.verify.Cursor;
 import io.coffer.gateway.feature.verify.Damage;
 import io.coffer.gateway.feature.verify.ExtentHealth;
@@ -113,11 +115,11 @@ final class VerifyOperations {
             return begin(scope);
         }
         try {
-            Cursor cursor = JsonMapper.shared().readValue(Base64.getUrlDecoder().decode(token), Cursor.class);
+            Cursor cursor = JsonReader.value(Base64.getUrlDecoder().decode(token), Cursor.class);
             if (cursor != null && cursor.scope().equals(scope)) {
                 return cursor;
             }
-        } catch (IllegalArgumentException | JacksonException e) {
+        } catch (IllegalArgumentException | JsonException e) {
             // Said below.
         }
         throw AdminException.invalid("'after' is not the 'next' of a page with the same bucket, prefix and mode");

@@ -8,6 +8,7 @@ import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.json.JsonReader;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -124,6 +125,6 @@ final class EntityJson {
 
     /** A stored policy was checked when it was given, so it is JSON. */
     static JsonNode document(String policy) {
-        return JsonMapper.shared().readTree(policy);
+        return JsonReader.checkedTree(policy);
     }
 }

@@ -51,16 +51,12 @@ public final class AdminRequest {
         String given = text.isBlank() && !needed ? "{}" : text;
         JsonNode object;
         try {
-            // A tree keeps only the last of two members with one name, so the reader of policies sees the text first.
-            JsonReader.read(given);
-            object = JsonMapper.shared().readTree(given);
+            object = JsonReader.tree(given);
         } catch (JsonException e) {
             throw AdminException.invalid(
                     e.duplicate() == null ? "the body is not JSON" : "the field '" + e.duplicate() + "' comes twice");
-        } catch (JacksonException e) {
-            throw AdminException.invalid("the body is not JSON");
         }
-        if (object == null || !object.isObject()) {
+        if (!object.isObject()) {
             throw AdminException.invalid("the body must be a JSON object");
         }
         List<String> names = route.body().stream().map(Field::name).toList();

@@ -8,6 +8,8 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.store.metadata.Flights;
+import io.coffer.gateway.store.metadata.Recent;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.LongAdder;

@@ -28,6 +28,7 @@ import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.identity.Entities;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.access.request.RequestIds;
+import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.api.iam.query.QueryClient;
 import io.coffer.gateway.api.iam.query.QueryClient.Key;
 import io.coffer.gateway.api.iam.query.QueryService;
@@ -74,7 +75,7 @@ public final class StsFixture implements AutoCloseable {
                 new MetadataService(group, clock, ThreadLocalRandom::current, Duration.ofSeconds(30));
         SecretSealer sealer = new SecretSealer(new Sealer(new byte[32], random));
         this.identities = Identities.of(
-                metadata, new ClusterCredentials(metadata, sealer, clock), sealer, TestSwitches.of(), clock, random);
+                metadata, new ClusterCredentials(metadata, sealer, clock), sealer, TestSwitches.of(), clock, random, Shares.standard());
         this.entities = identities.entities();
         for (int version = 2; version <= KnownVersions.IDENTITIES; version++) {
             group.tell(new ClusterCommand.RaiseClusterVersion(version));

@@ -1,4 +1,4 @@
-package io.coffer.gateway.feature.delivery.cache;
+package io.coffer.gateway.store.metadata;
 
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -6,17 +6,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 
-/** Lets all who need the same thing at the same time share one fetch of it. Thread-safe. */
-final class Flights<K, V> {
+/** Lets concurrent callers share one fetch for each key. Thread-safe. */
+public final class Flights<K, V> {
     private final ConcurrentHashMap<K, CompletableFuture<V>> underWay = new ConcurrentHashMap<>();
 
     @FunctionalInterface
-    interface Fetch<V> {
+    public interface Fetch<V> {
         V run() throws RequestException;
     }
 
     /** Runs the fetch, unless another thread is running one for the key; then it returns or throws what that one does. */
-    V share(K key, Fetch<V> fetch) throws RequestException {
+    public V share(K key, Fetch<V> fetch) throws RequestException {
         CompletableFuture<V> own = new CompletableFuture<>();
         CompletableFuture<V> other = underWay.putIfAbsent(key, own);
         if (other != null) {

@@ -1,4 +1,4 @@
-package io.coffer.gateway.feature.delivery.cache;
+package io.coffer.gateway.store.metadata;
 
 import io.coffer.gateway.core.error.RequestException;
 import java.time.InstantSource;
@@ -8,12 +8,14 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Answers of the metadata that are used for a second, counted from before they were asked for. Thread-safe. */
+/** Caches answers of the metadata for one second, counted from the start of the lookup. Concurrent misses share one lookup. Thread-safe. */
 public final class Recent<K, V extends @Nullable Object> {
     public static final long MAX_AGE_MILLIS = 1000;
 
     /** When the answers take more than this, all are forgotten. None of them would have lived for another second. */
     private static final long MAX_BYTES = 16L << 20;
+
+    private static final int SMALL_ENTRY_BYTES = 200;
 
     private final InstantSource clock;
     private final ToIntFunction<K> keyBytes;
@@ -39,11 +41,23 @@ public final class Recent<K, V extends @Nullable Object> {
         this.valueBytes = valueBytes;
     }
 
+    /** A cache whose keys and values are small, such as a flag for each account. */
+    public Recent(InstantSource clock) {
+        this(clock, _ -> SMALL_ENTRY_BYTES, _ -> 0);
+    }
+
     public V get(K key, Lookup<V> lookup) throws RequestException {
-        Seen<V> last = fresh(key);
-        return last != null
-                ? last.value()
-                : flights.share(key, () -> renew(key, lookup)).value();
+        Seen<V> answer = fresh(key);
+        if (answer != null) {
+            return answer.value();
+        }
+        long start = clock.millis();
+        answer = flights.share(key, () -> renew(key, lookup));
+        if (start - answer.askedMillis() >= MAX_AGE_MILLIS) {
+            // This call joined a slow lookup, whose answer may be too old for it.
+            answer = flights.share(key, () -> renew(key, lookup));
+        }
+        return answer.value();
     }
 
     private @Nullable Seen<V> fresh(K key) {
@@ -68,11 +82,11 @@ public final class Recent<K, V extends @Nullable Object> {
         return found;
     }
 
-    void forget(K key) {
+    public void forget(K key) {
         seen.remove(key);
     }
 
-    void forgetAll(Predicate<K> which) {
+    public void forgetAll(Predicate<K> which) {
         seen.keySet().removeIf(which);
     }
 }
