@@ -1,12 +1,12 @@
 package io.coffer.deploy;
 
-import io.coffer.deploy.admin.AdminCommand;
-import io.coffer.deploy.bench.BenchCommand;
+import io.coffer.deploy.cli.RestoreCommand;
+import io.coffer.deploy.cli.RoleCommands;
+import io.coffer.deploy.cli.ServerCommand;
 import io.coffer.deploy.cli.Subcommands;
-import io.coffer.deploy.cluster.ClusterCommand;
-import io.coffer.deploy.node.RestoreCommand;
-import io.coffer.deploy.node.RoleCommands;
-import io.coffer.deploy.server.ServerCommand;
+import io.coffer.deploy.cli.admin.AdminCommand;
+import io.coffer.deploy.cli.bench.BenchCommand;
+import io.coffer.deploy.cli.cluster.ClusterCommand;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.Collection;

@@ -2,9 +2,9 @@ package io.coffer.deploy;
 
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.deploy.admin.AdminClient;
-import io.coffer.deploy.admin.AdminFailure;
-import io.coffer.deploy.bench.UsualTraffic;
+import io.coffer.deploy.cli.admin.AdminClient;
+import io.coffer.deploy.cli.admin.AdminFailure;
+import io.coffer.deploy.cli.bench.UsualTraffic;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

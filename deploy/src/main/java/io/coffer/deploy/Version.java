@@ -1,6 +1,6 @@
 package io.coffer.deploy;
 
-import io.coffer.deploy.server.ProgramVersion;
+import io.coffer.deploy.config.ProgramVersion;
 import picocli.CommandLine.IVersionProvider;
 
 /** The version of this build, as the jar's manifest tells it. */

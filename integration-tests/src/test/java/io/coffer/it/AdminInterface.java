@@ -1,7 +1,7 @@
 package io.coffer.it;
 
-import io.coffer.deploy.admin.AdminClient;
-import io.coffer.deploy.admin.AdminFailure;
+import io.coffer.deploy.cli.admin.AdminClient;
+import io.coffer.deploy.cli.admin.AdminFailure;
 import java.io.IOException;
 import java.net.URI;
 import java.time.InstantSource;

@@ -2,7 +2,7 @@ package io.coffer.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.deploy.cluster.Liveness;
+import io.coffer.deploy.cli.cluster.Liveness;
 import io.coffer.it.store.Store;
 import java.io.IOException;
 import java.net.InetAddress;

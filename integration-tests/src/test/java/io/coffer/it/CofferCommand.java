@@ -1,6 +1,6 @@
 package io.coffer.it;
 
-import io.coffer.deploy.admin.InProcessAdmin;
+import io.coffer.deploy.cli.admin.InProcessAdmin;
 import io.coffer.rules.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,5 @@
 /**
- * Builds as much of the tree of commands as a command line needs.
+ * The commands that start or restore a server, and the lazily built tree of all commands.
  *
  * <p>May use: picocli.
  */

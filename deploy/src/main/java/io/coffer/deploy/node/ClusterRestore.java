@@ -21,9 +21,10 @@ import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.backup.BackupSource;
 import io.coffer.deploy.backup.RestoreSource;
-import io.coffer.deploy.server.RootCredentials;
-import io.coffer.deploy.server.StartException;
-import io.coffer.deploy.server.StoreRestore;
+import io.coffer.deploy.config.MetaserverConfig;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.single.StoreRestore;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.metaserver.MetaServerIdentity;
 import io.coffer.metaserver.MetadataRestore;
@@ -135,8 +136,8 @@ public final class ClusterRestore {
     }
 
     /** The secrets that a restore opens with the cluster's key. */
-    record Secrets(CertificateAuthority authority, Optional<RootCredentials> root) {
-        static Secrets of(RestoreSource backup, RestoredMetadata states, SecureRandom random) throws DamagedException {
+    public record Secrets(CertificateAuthority authority, Optional<RootCredentials> root) {
+        public static Secrets of(RestoreSource backup, RestoredMetadata states, SecureRandom random) throws DamagedException {
             ClusterKey key = backup.clusterKey();
             try {
                 ByteBuffer sealed = states.ask(new ClusterQuery.GetDocument(AuthorityDocument.NAME))

@@ -30,12 +30,14 @@ import io.coffer.dataserver.repair.RepairQueue;
 import io.coffer.dataserver.repair.RunningRepair;
 import io.coffer.dataserver.rpc.ChunkServer;
 import io.coffer.dataserver.rpc.ChunkServerOptions;
-import io.coffer.deploy.server.DirectoryProbe;
-import io.coffer.deploy.server.Endpoints;
-import io.coffer.deploy.server.Metrics;
-import io.coffer.deploy.server.SharedFileSystems;
-import io.coffer.deploy.server.StartException;
-import io.coffer.deploy.server.TraceSender;
+import io.coffer.deploy.config.DataserverConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.Metrics;
+import io.coffer.deploy.observe.TraceSender;
+import io.coffer.deploy.role.DirectoryProbe;
+import io.coffer.deploy.role.Endpoints;
+import io.coffer.deploy.role.Opened;
+import io.coffer.deploy.role.SharedFileSystems;
 import io.coffer.gateway.api.admin.HealthService;
 import io.coffer.gateway.core.http.HttpServer;
 import java.io.IOException;
@@ -51,7 +53,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** {@code coffer dataserver}: the chunks of one host. */
-final class DataserverProcess implements RoleProcess {
+public final class DataserverProcess implements RoleProcess {
     private static final Logger LOG = LoggerFactory.getLogger(DataserverProcess.class);
 
     /** Writes and reads under way may take so long to end. */
@@ -147,7 +149,7 @@ final class DataserverProcess implements RoleProcess {
         }
     }
 
-    static DataserverProcess start(DataserverConfig config, ProcessEnvironment surroundings)
+    public static DataserverProcess start(DataserverConfig config, ProcessEnvironment surroundings)
             throws StartException, IOException, InterruptedException {
         return new DataserverProcess(config, surroundings);
     }

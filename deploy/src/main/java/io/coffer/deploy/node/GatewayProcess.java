@@ -11,15 +11,18 @@ import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
-import io.coffer.deploy.server.AuditStart;
-import io.coffer.deploy.server.DefaultPolicy;
-import io.coffer.deploy.server.FederationFiles;
-import io.coffer.deploy.server.GatewayEndpoints;
-import io.coffer.deploy.server.KeyChecks;
-import io.coffer.deploy.server.Metrics;
-import io.coffer.deploy.server.StartException;
-import io.coffer.deploy.server.StartNotes;
-import io.coffer.deploy.server.TraceSender;
+import io.coffer.deploy.config.GatewayConfig;
+import io.coffer.deploy.config.Listen;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.Metrics;
+import io.coffer.deploy.observe.TraceSender;
+import io.coffer.deploy.role.AuditStart;
+import io.coffer.deploy.role.DefaultPolicy;
+import io.coffer.deploy.role.FederationFiles;
+import io.coffer.deploy.role.GatewayEndpoints;
+import io.coffer.deploy.role.KeyChecks;
+import io.coffer.deploy.role.Opened;
+import io.coffer.deploy.role.StartNotes;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.core.audit.AuditTrail;
 import io.coffer.gateway.core.http.EventLoops;
@@ -34,7 +37,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** {@code coffer gateway}: S3 in front of a cluster. */
-final class GatewayProcess implements RoleProcess {
+public final class GatewayProcess implements RoleProcess {
     private final Opened opened = new Opened();
     private final GatewayEndpoints endpoints;
     private final Duration drain;
@@ -145,7 +148,7 @@ final class GatewayProcess implements RoleProcess {
         }
     }
 
-    static GatewayProcess start(GatewayConfig config, ProcessEnvironment surroundings)
+    public static GatewayProcess start(GatewayConfig config, ProcessEnvironment surroundings)
             throws StartException, IOException, InterruptedException {
         return new GatewayProcess(config, surroundings);
     }

@@ -1,5 +1,6 @@
 package io.coffer.deploy.node;
 
+import io.coffer.deploy.config.RootCredentials;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
@@ -17,7 +18,8 @@ import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
-import io.coffer.deploy.server.StartException;
+import io.coffer.deploy.config.NodeConfig;
+import io.coffer.deploy.config.StartException;
 import io.coffer.gateway.core.http.EventLoops;
 import io.grpc.Grpc;
 import io.grpc.netty.NettyChannelBuilder;
@@ -33,9 +35,9 @@ import java.util.function.Supplier;
  * A process' place in its cluster: its directory, which it holds under a lock, who it is, and the certificate that proves it, renewed as
  * time passes.
  */
-final class JoinedNode implements AutoCloseable {
+public final class JoinedNode implements AutoCloseable {
     static final String LOCK = "lock";
-    static final String KEYS = "keys";
+    static final String KEYS = RootCredentials.KEYS;
 
     /** How long a start goes on asking metaservers that don't answer: a whole cluster may be starting. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);

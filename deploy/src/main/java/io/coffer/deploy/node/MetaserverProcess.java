@@ -25,17 +25,19 @@ import io.coffer.common.time.WallClock;
 import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.backup.BackupSource;
 import io.coffer.deploy.backup.BackupWorker;
-import io.coffer.deploy.server.AuditStart;
-import io.coffer.deploy.server.CacheConfig;
-import io.coffer.deploy.server.DefaultPolicy;
-import io.coffer.deploy.server.Endpoints;
-import io.coffer.deploy.server.MetadataReadiness;
-import io.coffer.deploy.server.Metrics;
-import io.coffer.deploy.server.ProgramVersion;
-import io.coffer.deploy.server.RootCredentials;
-import io.coffer.deploy.server.ServerConfig;
-import io.coffer.deploy.server.StartException;
-import io.coffer.deploy.server.TraceSender;
+import io.coffer.deploy.config.CacheConfig;
+import io.coffer.deploy.config.MetaserverConfig;
+import io.coffer.deploy.config.ProgramVersion;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.Metrics;
+import io.coffer.deploy.observe.TraceSender;
+import io.coffer.deploy.role.AuditStart;
+import io.coffer.deploy.role.DefaultPolicy;
+import io.coffer.deploy.role.Endpoints;
+import io.coffer.deploy.role.MetadataReadiness;
+import io.coffer.deploy.role.Opened;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.access.federation.Sources;
 import io.coffer.gateway.core.audit.AuditTrail;
@@ -71,7 +73,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** {@code coffer metaserver}: metadata in Raft groups, the cluster's admin interface, and the door through which nodes join. */
-final class MetaserverProcess implements RoleProcess {
+public final class MetaserverProcess implements RoleProcess {
     private static final Logger LOG = LoggerFactory.getLogger(MetaserverProcess.class);
     static final String META = "meta";
     private static final long ADMIN_BUFFER_BYTES = 4L << 20;
@@ -183,7 +185,7 @@ final class MetaserverProcess implements RoleProcess {
         }
     }
 
-    static MetaserverProcess start(MetaserverConfig config, ProcessEnvironment surroundings)
+    public static MetaserverProcess start(MetaserverConfig config, ProcessEnvironment surroundings)
             throws StartException, IOException, InterruptedException {
         return new MetaserverProcess(config, surroundings);
     }
@@ -377,7 +379,7 @@ final class MetaserverProcess implements RoleProcess {
     }
 
     /** The root account's key pair if it was made just now, to be shown this once. */
-    Optional<RootCredentials> madeCredentials() {
+    public Optional<RootCredentials> madeCredentials() {
         return made;
     }
 

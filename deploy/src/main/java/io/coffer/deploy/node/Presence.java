@@ -2,7 +2,7 @@ package io.coffer.deploy.node;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
-import io.coffer.deploy.server.StartException;
+import io.coffer.deploy.config.StartException;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.slf4j.Logger;

@@ -10,4 +10,4 @@ import java.util.Map;
  * @param clock this host's
  * @param dismissal told when this process is no node of the cluster any more
  */
-record ProcessEnvironment(Map<String, String> environment, WallClock clock, RemovedNodeExit dismissal) {}
+public record ProcessEnvironment(Map<String, String> environment, WallClock clock, RemovedNodeExit dismissal) {}

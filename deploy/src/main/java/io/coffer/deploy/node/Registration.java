@@ -8,7 +8,7 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.time.WallClock;
-import io.coffer.deploy.server.StartException;
+import io.coffer.deploy.config.StartException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;

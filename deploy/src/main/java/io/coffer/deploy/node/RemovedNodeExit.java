@@ -21,12 +21,12 @@ public final class RemovedNodeExit {
     private final AtomicBoolean told = new AtomicBoolean();
 
     /** @param end ends the process */
-    RemovedNodeExit(Runnable end) {
+    public RemovedNodeExit(Runnable end) {
         this.end = end;
     }
 
     /** Returns at once; also a start that isn't done yet ends. */
-    void tell(String why) {
+    public void tell(String why) {
         if (told.compareAndSet(false, true)) {
             LOG.error("{}: this process ends", why);
             // Not on the caller's thread, which the end may have to stop.
@@ -34,7 +34,7 @@ public final class RemovedNodeExit {
         }
     }
 
-    boolean isTold() {
+    public boolean isTold() {
         return told.get();
     }
 }

@@ -1,7 +1,7 @@
 package io.coffer.deploy.node;
 
 /** A process that plays one role in a cluster. */
-interface RoleProcess extends AutoCloseable {
+public interface RoleProcess extends AutoCloseable {
     /** What it says behind {@code ready:} when it can serve. */
     String endpoints();
 

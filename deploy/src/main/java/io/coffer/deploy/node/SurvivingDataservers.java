@@ -13,7 +13,7 @@ import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.rpc.ClusterTls;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.unit.Durations;
-import io.coffer.deploy.server.StartException;
+import io.coffer.deploy.config.StartException;
 import io.coffer.metaserver.restore.DiskSurvey;
 import io.coffer.metaserver.restore.RestoredMetadata;
 import io.coffer.metaserver.rpc.CallerRights;

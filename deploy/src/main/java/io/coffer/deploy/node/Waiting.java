@@ -1,6 +1,6 @@
 package io.coffer.deploy.node;
 
-import io.coffer.deploy.server.StartException;
+import io.coffer.deploy.config.StartException;
 import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;

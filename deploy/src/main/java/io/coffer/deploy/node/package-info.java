@@ -1,7 +1,7 @@
 /**
- * Wires one role into a process of a cluster: it joins, starts, says that it is there, and stops.
+ * A process of a cluster: it joins, runs one role, registers and stops.
  *
- * <p>May use: picocli, gRPC.
+ * <p>May use: gRPC.
  */
 @NullMarked
 package io.coffer.deploy.node;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
-import io.coffer.deploy.admin.AdminCommand;
-import io.coffer.deploy.node.RestoreCommand;
-import io.coffer.deploy.server.AcceptedLosses;
-import io.coffer.deploy.server.CofferServer;
-import io.coffer.deploy.server.ServerConfig;
+import io.coffer.deploy.cli.RestoreCommand;
+import io.coffer.deploy.cli.admin.AdminCommand;
+import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.single.AcceptedLosses;
+import io.coffer.deploy.single.CofferServer;
 import io.coffer.gateway.access.request.QueryParameters;
 import java.io.PrintWriter;
 import java.io.StringWriter;

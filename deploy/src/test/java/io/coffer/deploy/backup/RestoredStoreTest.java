@@ -4,7 +4,7 @@ import static io.coffer.deploy.backup.LocalStores.admin;
 import static io.coffer.deploy.backup.LocalStores.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.deploy.server.CofferServer;
+import io.coffer.deploy.single.CofferServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -2,7 +2,7 @@ package io.coffer.deploy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.deploy.admin.AdminCommand;
+import io.coffer.deploy.cli.admin.AdminCommand;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

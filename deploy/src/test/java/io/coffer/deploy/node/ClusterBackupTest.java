@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.suite.Suite;
 import io.coffer.common.time.WallClock;
-import io.coffer.deploy.admin.AdminCommand;
+import io.coffer.deploy.cli.RestoreCommand;
+import io.coffer.deploy.cli.admin.AdminCommand;
+import io.coffer.deploy.config.MetaserverConfig;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -8,6 +8,7 @@ import io.coffer.common.config.ConfigKey;
 import io.coffer.common.config.ConfigSchema;
 import io.coffer.common.config.KeyTable;
 import io.coffer.common.suite.GeneratedPage;
+import io.coffer.deploy.config.GatewayConfig;
 import io.coffer.gateway.core.switches.SwitchKeys;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;

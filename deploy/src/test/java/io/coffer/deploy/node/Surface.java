@@ -3,9 +3,12 @@ package io.coffer.deploy.node;
 import io.coffer.common.config.ConfigKey;
 import io.coffer.common.config.ConfigSchema;
 import io.coffer.deploy.Coffer;
-import io.coffer.deploy.admin.AdminClient;
-import io.coffer.deploy.server.ServerCommand;
-import io.coffer.deploy.server.ServerConfig;
+import io.coffer.deploy.cli.ServerCommand;
+import io.coffer.deploy.cli.admin.AdminClient;
+import io.coffer.deploy.config.DataserverConfig;
+import io.coffer.deploy.config.GatewayConfig;
+import io.coffer.deploy.config.MetaserverConfig;
+import io.coffer.deploy.config.ServerConfig;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -29,7 +32,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import tools.jackson.databind.JsonNode;
 
 /** Lists the names and forms that scripts and programs depend on, as this program offers them. */
-final class Surface {
+public final class Surface {
     /** Begins the value of a command or route. The words that follow are its required options or fields. */
     static final String NEEDS = "needs:";
 
@@ -143,7 +146,7 @@ final class Surface {
         points.put("exit wrong usage", callCoffer("run", "nothing").toString());
         points.put("exit removed node", Integer.toString(RemovedNodeExit.EXIT_CODE));
         Field outOfMemory =
-                Class.forName("io.coffer.deploy.server.OutOfMemoryExit").getDeclaredField("EXIT_CODE");
+                Class.forName("io.coffer.deploy.observe.OutOfMemoryExit").getDeclaredField("EXIT_CODE");
         outOfMemory.setAccessible(true);
         points.put("exit out of memory", outOfMemory.get(null).toString());
     }

@@ -3,8 +3,8 @@ package io.coffer.deploy.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.node.TraceCollector.Received;
-import io.coffer.deploy.server.ServerConfig;
 import io.coffer.gateway.core.http.Header;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.coffer.it.identity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.deploy.admin.AdminCommand;
+import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;

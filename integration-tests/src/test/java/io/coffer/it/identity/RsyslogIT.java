@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.Suite;
-import io.coffer.deploy.server.AuditConfig;
-import io.coffer.deploy.server.AuditStart;
-import io.coffer.deploy.server.OutboundConfig;
+import io.coffer.deploy.config.AuditConfig;
+import io.coffer.deploy.config.OutboundConfig;
+import io.coffer.deploy.role.AuditStart;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditTrail;
 import io.coffer.gateway.core.audit.Destination;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.coffer.deploy.admin.AdminCommand;
+import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.it.CofferCommand;
 import io.coffer.it.store.Store;
 import io.coffer.it.store.StoreExtension;

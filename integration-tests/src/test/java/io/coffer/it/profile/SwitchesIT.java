@@ -3,7 +3,7 @@ package io.coffer.it.profile;
 import static io.coffer.it.store.S3Assertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coffer.deploy.admin.AdminCommand;
+import io.coffer.deploy.cli.admin.AdminCommand;
 import io.coffer.it.store.RawRequest;
 import io.coffer.it.store.RawResponse;
 import io.coffer.it.store.Store;

@@ -1,0 +1,122 @@
+package io.coffer.deploy.cli;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.DamagedException;
+import io.coffer.common.config.ConfigException;
+import io.coffer.common.config.ConfigLoader;
+import io.coffer.common.config.ConfigSource;
+import io.coffer.common.io.DamagedFileException;
+import io.coffer.common.unit.Durations;
+import io.coffer.deploy.backup.RestoreOptions;
+import io.coffer.deploy.backup.RestoreSource;
+import io.coffer.deploy.config.MetaserverConfig;
+import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.node.ClusterRestore;
+import io.coffer.deploy.single.StoreRestore;
+import io.coffer.metaserver.restore.RestoredMetadata;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code coffer restore}: brings the metadata of a store back that has lost them. */
+@Command(
+        name = "restore",
+        description = "Restore the lost metadata of a store or cluster from a backup, using the surviving disks.",
+        mixinStandardHelpOptions = true)
+public final class RestoreCommand implements Callable<Integer> {
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before call()
+    private CommandSpec spec;
+
+    @Mixin
+    private RestoreOptions from = new RestoreOptions();
+
+    @Parameters(
+            index = "1..*",
+            arity = "0..*",
+            paramLabel = "DIR",
+            description =
+                    "The store's directories, as given to 'coffer server', with empty ones in place of lost disks.")
+    private List<String> directories = List.of();
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description =
+                    "Instead of DIR: the configuration of the store, or of the metaserver that receives a cluster's metadata.")
+    private @Nullable String config;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "TIME",
+            description = "How long to wait for a cluster's dataservers. Default: 2m")
+    private @Nullable String patience;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (directories.isEmpty() == (config == null)) {
+            throw new ParameterException(spec.commandLine(), "Give the directories of the store, or --config");
+        }
+        Duration atMost = patience();
+        try (RestoreSource source = from.open(spec.commandLine().getOut())) {
+            if (StoreRestore.fits(source)) {
+                new StoreRestore(
+                                config == null
+                                        ? directories
+                                        : load(ServerConfig.class, config, "a store of one process")
+                                                .directories(),
+                                source)
+                        .run();
+            } else if (config == null) {
+                throw new BackupException(
+                        "the backup is of a cluster: give the configuration of a metaserver with --config, and no directories");
+            } else {
+                MetaserverConfig metaserver = load(MetaserverConfig.class, config, "a cluster's metaservers");
+                new ClusterRestore(metaserver, source, atMost).run();
+                source.tell("Start " + metaserver.node().name()
+                        + " and the gateways. Other metaservers join it with empty directories and new tokens.");
+            }
+            return 0;
+        } catch (DamagedFileException | DamagedException e) {
+            throw RestoreOptions.refusalOfDamaged(e);
+        } catch (StartException e) {
+            throw new BackupException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Checks the files beside the metadata of a backup, as its restore does. */
+    public static void verify(RestoreSource backup, RestoredMetadata states) throws IOException {
+        if (StoreRestore.fits(backup)) {
+            StoreRestore.verify(backup, states);
+        } else {
+            ClusterRestore.Secrets.of(backup, states, new SecureRandom());
+        }
+    }
+
+    private Duration patience() {
+        try {
+            return patience == null ? ClusterRestore.PATIENCE : Durations.parse(patience);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), "--wait: " + e.getMessage(), e);
+        }
+    }
+
+    private static <C extends Record> C load(Class<C> type, String file, String of) throws BackupException {
+        try {
+            return ConfigLoader.load(type, ConfigSource.ofFile(file, System.getenv(), ServerCommand.OTHER_VARIABLES));
+        } catch (ConfigException | IllegalArgumentException e) {
+            throw new BackupException("the backup is of " + of + ", and needs such a configuration: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package io.coffer.deploy.cli;
+
+import io.coffer.common.config.ConfigException;
+import io.coffer.common.config.ConfigLoader;
+import io.coffer.common.config.ConfigSource;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.time.WallClock;
+import io.coffer.deploy.config.DataserverConfig;
+import io.coffer.deploy.config.GatewayConfig;
+import io.coffer.deploy.config.MetaserverConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.node.DataserverProcess;
+import io.coffer.deploy.node.GatewayProcess;
+import io.coffer.deploy.node.MetaserverProcess;
+import io.coffer.deploy.node.ProcessEnvironment;
+import io.coffer.deploy.node.RemovedNodeExit;
+import io.coffer.deploy.node.RoleProcess;
+import io.coffer.deploy.observe.ProcessLog;
+import java.io.File;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code coffer metaserver}, {@code dataserver} and {@code gateway}: one process of a cluster, until it is told to stop. */
+public final class RoleCommands {
+    private static final int DONE = 0;
+    private static final int FAILED = 1;
+    private static final int WRONG_USAGE = 2;
+
+    private RoleCommands() {}
+
+    /** What the three share. */
+    abstract static class Role<C extends Record> implements Callable<Integer> {
+        private final Class<C> type;
+
+        @Option(
+                names = "--config",
+                paramLabel = "FILE",
+                description = "A configuration file (YAML). Environment variables override it.")
+        private @Nullable String file;
+
+        Role(Class<C> type) {
+            this.type = type;
+        }
+
+        abstract RoleProcess start(C config, ProcessEnvironment surroundings)
+                throws StartException, IOException, InterruptedException;
+
+        @Override
+        public Integer call() throws InterruptedException {
+            ProcessLog.takeOver();
+            Map<String, String> environment = System.getenv();
+            C config;
+            try {
+                config = ConfigLoader.load(
+                        type,
+                        file == null
+                                ? ConfigSource.ofEnvironment(environment, ServerCommand.OTHER_VARIABLES)
+                                : ConfigSource.ofFile(file, environment, ServerCommand.OTHER_VARIABLES));
+            } catch (ConfigException | IllegalArgumentException e) {
+                System.err.println("coffer: " + e.getMessage());
+                return WRONG_USAGE;
+            }
+            RemovedNodeExit dismissal = new RemovedNodeExit(() -> System.exit(RemovedNodeExit.EXIT_CODE));
+            try (StopSignal signal = StopSignal.listen(() -> dismissal.isTold() ? RemovedNodeExit.EXIT_CODE : DONE)) {
+                RoleProcess process = start(config, new ProcessEnvironment(environment, WallClock.SYSTEM, dismissal));
+                signal.ends(process::close);
+                System.out.println("ready: " + process.endpoints());
+                signal.awaitEnd();
+                return DONE;
+            } catch (StartException | IOException e) {
+                if (e.getCause() instanceof RefusedException refused && refused.refusal() == Refusal.NODE_REMOVED) {
+                    // Heard before the first heartbeat was answered.
+                    dismissal.tell(refused.detail());
+                    return RemovedNodeExit.EXIT_CODE;
+                }
+                System.err.println("coffer: " + e.getMessage());
+                return FAILED;
+            }
+        }
+    }
+
+    /** {@code coffer metaserver}. */
+    @Command(
+            name = "metaserver",
+            description = "Run a metaserver of a cluster. It prints a line that begins with 'ready' when it can serve.",
+            mixinStandardHelpOptions = true)
+    public static final class Metaserver extends Role<MetaserverConfig> {
+        public Metaserver() {
+            super(MetaserverConfig.class);
+        }
+
+        @Override
+        RoleProcess start(MetaserverConfig config, ProcessEnvironment surroundings)
+                throws StartException, IOException, InterruptedException {
+            MetaserverProcess process = MetaserverProcess.start(config, surroundings);
+            process.madeCredentials()
+                    .ifPresent(root -> root.introduction(
+                                    new File(config.node().directory(), "keys/root"),
+                                    "coffer admin token create, with which other nodes join")
+                            .forEach(System.out::println));
+            return process;
+        }
+    }
+
+    /** {@code coffer dataserver}. */
+    @Command(
+            name = "dataserver",
+            description = "Run a dataserver of a cluster. It prints a line that begins with 'ready' when it can serve.",
+            mixinStandardHelpOptions = true)
+    public static final class Dataserver extends Role<DataserverConfig> {
+        public Dataserver() {
+            super(DataserverConfig.class);
+        }
+
+        @Override
+        RoleProcess start(DataserverConfig config, ProcessEnvironment surroundings)
+                throws StartException, IOException, InterruptedException {
+            return DataserverProcess.start(config, surroundings);
+        }
+    }
+
+    /** {@code coffer gateway}. */
+    @Command(
+            name = "gateway",
+            description = "Run a gateway of a cluster. It prints a line that begins with 'ready' when it can serve.",
+            mixinStandardHelpOptions = true)
+    public static final class Gateway extends Role<GatewayConfig> {
+        public Gateway() {
+            super(GatewayConfig.class);
+        }
+
+        @Override
+        RoleProcess start(GatewayConfig config, ProcessEnvironment surroundings)
+                throws StartException, IOException, InterruptedException {
+            return GatewayProcess.start(config, surroundings);
+        }
+    }
+}

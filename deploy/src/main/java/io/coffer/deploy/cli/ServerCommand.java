@@ -1,0 +1,185 @@
+package io.coffer.deploy.cli;
+
+import io.coffer.common.config.ConfigException;
+import io.coffer.common.config.ConfigLoader;
+import io.coffer.common.config.ConfigSource;
+import io.coffer.deploy.config.MadeForMinio;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.deploy.config.SecretVariable;
+import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.ProcessLog;
+import io.coffer.deploy.single.AcceptedLosses;
+import io.coffer.deploy.single.CofferServer;
+import java.io.File;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code coffer server}: runs a store of one process until it is told to stop. */
+@Command(
+        name = "server",
+        description = "Run a single-node deployment. It prints a line that begins with 'ready' when it can serve.",
+        mixinStandardHelpOptions = true)
+public final class ServerCommand implements Callable<Integer> {
+    private static final int DONE = 0;
+    private static final int FAILED = 1;
+    private static final int WRONG_USAGE = 2;
+    private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
+    private static final Duration METADATA_LOOKS = Duration.ofSeconds(1);
+
+    /** Requests that are under way get up to 30 seconds. */
+    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(90);
+
+    /** Variables with the prefix of configuration keys that are none. */
+    public static final Set<String> OTHER_VARIABLES = Set.of(
+            RootCredentials.ACCESS_VARIABLE,
+            RootCredentials.ACCESS_VARIABLE + SecretVariable.FILE,
+            RootCredentials.SECRET_VARIABLE,
+            RootCredentials.SECRET_VARIABLE + SecretVariable.FILE,
+            "COFFER_ADMIN",
+            "COFFER_ACCESS_KEY",
+            "COFFER_ACCESS_KEY" + SecretVariable.FILE,
+            "COFFER_SECRET_KEY",
+            "COFFER_SECRET_KEY" + SecretVariable.FILE,
+            "COFFER_SESSION_TOKEN",
+            "COFFER_SESSION_TOKEN" + SecretVariable.FILE,
+            "COFFER_JAVA_OPTS",
+            "COFFER_LOG_FORMAT",
+            "COFFER_LOG_LEVEL");
+
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "DIR",
+            description = "One directory for each disk, in any order. Each also holds the metadata. Default: data")
+    private List<String> directories = List.of();
+
+    @Option(
+            names = {"--s3", "--address"},
+            paramLabel = "HOST:PORT",
+            description = "The address of the S3 API. Default: 127.0.0.1:9000")
+    private @Nullable String s3;
+
+    @Option(
+            names = {"--admin", "--console-address"},
+            paramLabel = "HOST:PORT",
+            description = "The address of the admin API, metrics and health checks. Default: 127.0.0.1:9001")
+    private @Nullable String admin;
+
+    @Option(names = "--config", paramLabel = "FILE", description = "A configuration file (YAML).")
+    private @Nullable String file;
+
+    @Option(
+            names = "--accept-older-metadata",
+            description = "Start even if the metadata are an old copy. Later writes are lost.")
+    private boolean olderMetadata;
+
+    @Option(
+            names = "--accept-lost-key",
+            description = "Start without an intact cluster.key; secrets and objects that need it stay unreadable.")
+    private boolean lostKey;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        ProcessLog.takeOver();
+        Map<String, String> environment = System.getenv();
+        ServerConfig config;
+        try {
+            config = config(environment);
+        } catch (ConfigException | IllegalArgumentException e) {
+            System.err.println("coffer: " + e.getMessage());
+            return WRONG_USAGE;
+        }
+        try (StopSignal signal = StopSignal.listen(() -> DONE)) {
+            return serve(config, environment, signal);
+        } catch (StartException e) {
+            System.err.println("coffer: " + e.getMessage());
+            return FAILED;
+        }
+    }
+
+    private int serve(ServerConfig config, Map<String, String> environment, StopSignal signal)
+            throws StartException, InterruptedException {
+        CofferServer server = CofferServer.start(config, environment, new AcceptedLosses(olderMetadata, lostKey));
+        signal.ends(server::close);
+        File keys = new File(config.directories().getFirst(), "keys");
+        String address = server.s3().toString();
+        String next = config.tls().enabled() && config.tls().certificate().isEmpty()
+                ? RootCredentials.firstCommand(address, new File(keys, "certificate.pem"))
+                : RootCredentials.firstCommand(address);
+        server.madeCredentials()
+                .ifPresent(
+                        root -> root.introduction(new File(keys, "root"), next).forEach(System.out::println));
+        System.out.println("ready: " + server.describeEndpoints());
+        if (config.directories().size() > 1) {
+            goOnWithoutFailedMetadata(server, environment, signal);
+        }
+        signal.awaitEnd();
+        return DONE;
+    }
+
+    /** When the directory whose metadata are in use fails or hangs, the store is started again with those of another one: a pause of seconds. */
+    private static void goOnWithoutFailedMetadata(
+            CofferServer first, Map<String, String> environment, StopSignal signal)
+            throws StartException, InterruptedException {
+        CofferServer server = first;
+        while (true) {
+            Thread.sleep(METADATA_LOOKS);
+            server.takeBackHung();
+            if (closeIfHung(server) || closeIfFailed(server)) {
+                server = server.startElsewhere(environment);
+                signal.ends(server::close);
+                LOG.warn("the store goes on");
+            }
+        }
+    }
+
+    private static boolean closeIfFailed(CofferServer server) throws StartException, InterruptedException {
+        if (!server.canGoOnElsewhere()) {
+            return false;
+        }
+        LOG.error("the metadata in use have failed: starting again with another directory");
+        Thread closing = Thread.ofPlatform().daemon().name("close-failed").start(server::close);
+        if (!closing.join(CLOSE_PATIENCE)) {
+            throw new StartException("the disk of the metadata doesn't answer: start again");
+        }
+        return true;
+    }
+
+    private static boolean closeIfHung(CofferServer server) throws StartException, InterruptedException {
+        try {
+            return server.closeIfHung();
+        } catch (IOException e) {
+            throw new StartException("can't leave the metadata whose disk does not answer: " + e.getMessage(), e);
+        }
+    }
+
+    public ServerConfig config(Map<String, String> environment) throws ConfigException {
+        ServerConfig config = ConfigLoader.load(
+                ServerConfig.class,
+                file == null
+                        ? ConfigSource.ofEnvironment(MadeForMinio.translated(environment), OTHER_VARIABLES)
+                        : ConfigSource.ofFile(file, environment, OTHER_VARIABLES));
+        if (!directories.isEmpty()) {
+            config = config.withDirectories(MadeForMinio.directories(directories));
+        }
+        if (s3 != null) {
+            config = config.withS3(MadeForMinio.address(s3));
+        } else if (file == null && MadeForMinio.isIn(environment, config.directories())) {
+            config = config.withS3(MadeForMinio.everywhere(config.s3().address()));
+        }
+        if (admin != null) {
+            config = config.withAdmin(MadeForMinio.address(admin));
+        }
+        return config;
+    }
+}

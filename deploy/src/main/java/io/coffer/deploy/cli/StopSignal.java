@@ -1,0 +1,75 @@
+package io.coffer.deploy.cli;
+
+import io.coffer.common.concurrent.Threads;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a server does when it is told to stop by SIGTERM or SIGINT: it finishes what is in flight and ends with the exit code for that. While
+ * it is still starting it ends at once with the same code, because whoever looks after services takes any other one for a failure. Closed
+ * when the command ends by itself, whose own exit code counts then. Thread-safe.
+ */
+public final class StopSignal implements AutoCloseable {
+    private static final int FAILED = 1;
+
+    /** Requests that are under way get up to 30 seconds of it. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private final IntSupplier exitCode;
+    private final Thread hook = new Thread(this::stop, "stop");
+    private final CountDownLatch never = new CountDownLatch(1);
+    private volatile @Nullable Runnable server;
+
+    private StopSignal(IntSupplier exitCode) {
+        this.exitCode = exitCode;
+    }
+
+    /** @param exitCode asked for at the end */
+    public static StopSignal listen(IntSupplier exitCode) {
+        StopSignal signal = new StopSignal(exitCode);
+        Runtime.getRuntime().addShutdownHook(signal.hook);
+        return signal;
+    }
+
+    private void stop() {
+        Runnable started = server;
+        boolean ended = started == null || endsInTime(started);
+        Runtime.getRuntime().halt(ended ? exitCode.getAsInt() : FAILED);
+    }
+
+    /** Raft and RocksDB can't be closed while their disk hangs. Everything acknowledged is durable without that. */
+    private static boolean endsInTime(Runnable end) {
+        Thread ending = Threads.PLATFORM.unstarted("stopping", end);
+        ending.start();
+        try {
+            if (ending.join(PATIENCE)) {
+                return true;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        System.err.println("coffer: the server did not stop in time, perhaps because a disk does not answer");
+        return false;
+    }
+
+    /** The server has started: from now on {@code end} ends it in good order. */
+    public void ends(Runnable end) {
+        server = end;
+    }
+
+    /** Waits until the process ends. */
+    public void awaitEnd() throws InterruptedException {
+        never.await();
+    }
+
+    @Override
+    public void close() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            // It stops already.
+        }
+    }
+}

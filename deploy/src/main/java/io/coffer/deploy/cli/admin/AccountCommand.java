@@ -1,0 +1,113 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code coffer admin account}. */
+@Command(
+        name = "account",
+        description = "Accounts, which own buckets and keys.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+final class AccountCommand extends Noun {
+    private static final String OWNERSHIP = "ownership";
+
+    @Command(name = "create", description = "Create an account.", mixinStandardHelpOptions = true)
+    int create(
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--email", paramLabel = "E", defaultValue = "", description = "A contact address.")
+                    String email,
+            @Option(
+                            names = "--tenant",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description =
+                                    "The account's tenant. Default: none, or the tenant of a tenant administrator.")
+                    String tenant)
+            throws AdminFailure {
+        return send("POST", given("name", name, "email", email, "tenant", tenant), "accounts");
+    }
+
+    @Command(name = "list", description = "List accounts.", mixinStandardHelpOptions = true)
+    int list(
+            @Option(
+                            names = "--tenant",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Only accounts of this tenant.")
+                    String tenant)
+            throws AdminFailure {
+        return listPages(
+                given("tenant", tenant),
+                List.of("accountId", "name", "email", "root", "enabled", "created", "tenant"),
+                "accounts");
+    }
+
+    @Command(name = "show", description = "Show an account.", mixinStandardHelpOptions = true)
+    int show(@Parameters(paramLabel = "ID", description = "The account's id or name.") String account)
+            throws AdminFailure {
+        return get("accounts", account);
+    }
+
+    @Command(name = "move", description = "Move an account into a tenant.", mixinStandardHelpOptions = true)
+    int move(
+            @Parameters(paramLabel = "ID", description = "The account's id or name.") String account,
+            @Parameters(paramLabel = "TENANT", description = "The tenant; empty for none.") String tenant)
+            throws AdminFailure {
+        return send("PUT", Map.of("tenant", tenant), "accounts", account, "tenant");
+    }
+
+    @Command(
+            name = "set",
+            description = "Set and print the defaults for an account's new buckets.",
+            mixinStandardHelpOptions = true)
+    int set(
+            @Parameters(paramLabel = "ID", description = "The account's id or name.") String account,
+            @Option(
+                            names = "--ownership",
+                            paramLabel = "O",
+                            description =
+                                    "The object ownership of buckets whose creation names none: ObjectWriter or BucketOwnerPreferred, which enable ACLs, or BucketOwnerEnforced. 'default' follows the gateways' configuration.")
+                    @Nullable
+                    String ownership)
+            throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            if (ownership != null) {
+                client.put(Map.of(OWNERSHIP, ownership), "accounts", account, OWNERSHIP);
+            }
+            admin.print(client.get("accounts", account, OWNERSHIP));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "disable",
+            description = "Disable an account, so that all its keys are refused.",
+            mixinStandardHelpOptions = true)
+    int disable(@Parameters(paramLabel = "ID", description = "The account's id or name.") String account)
+            throws AdminFailure {
+        return tell("POST", "accounts", account, "disable");
+    }
+
+    @Command(name = "enable", description = "Enable a disabled account.", mixinStandardHelpOptions = true)
+    int enable(@Parameters(paramLabel = "ID", description = "The account's id or name.") String account)
+            throws AdminFailure {
+        return tell("POST", "accounts", account, "enable");
+    }
+
+    @Command(
+            name = "delete",
+            description = "Delete an account that owns no buckets, and its keys.",
+            mixinStandardHelpOptions = true)
+    int remove(
+            @Parameters(paramLabel = "ID", description = "The account's id or name.") String account,
+            @Option(names = "--force", description = "Also delete its users, groups, roles and policies.")
+                    boolean force)
+            throws AdminFailure {
+        return delete(force, "accounts", account);
+    }
+}

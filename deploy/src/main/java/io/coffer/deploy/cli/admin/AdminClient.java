@@ -1,0 +1,259 @@
+package io.coffer.deploy.cli.admin;
+
+import io.coffer.gateway.access.auth.RequestSigner;
+import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.access.request.QueryParameters;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.admin.AdminService;
+import io.coffer.gateway.core.header.UriEncoding;
+import io.coffer.gateway.core.http.Header;
+import io.coffer.gateway.core.http.Headers;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+
+/** Signed calls to the admin interface. Used by one command. */
+public final class AdminClient implements AutoCloseable {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /** Any will do; the interface takes every region. */
+    private static final String REGION = "us-east-1";
+
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    private final URI server;
+    private final RequestSigner signer;
+    private final String sessionToken;
+    private final InstantSource clock;
+    private final HttpClient http;
+
+    /** @param trust whom to trust with HTTPS; empty for those that the JDK trusts */
+    public AdminClient(
+            URI server, String accessKey, String secretKey, Optional<SSLContext> trust, InstantSource clock) {
+        this(server, new AdminCredentials(accessKey, secretKey, ""), trust, clock);
+    }
+
+    AdminClient(URI server, AdminCredentials key, Optional<SSLContext> trust, InstantSource clock) {
+        this.server = server;
+        this.signer = new RequestSigner(
+                key.accessKey(), Secret.of(key.secretKey()), REGION, AdminService.SIGNING_SERVICES.getFirst());
+        this.sessionToken = key.sessionToken();
+        this.clock = clock;
+        HttpClient.Builder builder =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
+        trust.ifPresent(builder::sslContext);
+        this.http = builder.build();
+    }
+
+    public JsonNode get(String... path) throws AdminFailure {
+        return require(call("GET", path(path), QueryParameters.EMPTY, ""));
+    }
+
+    public JsonNode post(Map<String, ?> document, String... path) throws AdminFailure {
+        return require(call("POST", path(path), QueryParameters.EMPTY, JSON.writeValueAsString(document)));
+    }
+
+    /** A call that answers nothing. */
+    public void tell(String method, String... path) throws AdminFailure {
+        call(method, path(path), QueryParameters.EMPTY, "");
+    }
+
+    /** A call that may answer something; null when it doesn't. */
+    @Nullable
+    JsonNode ask(String method, Map<String, String> parameters, String... path) throws AdminFailure {
+        return call(method, path(path), query(parameters), "");
+    }
+
+    private static QueryParameters query(Map<String, ?> parameters) {
+        return new QueryParameters(parameters.entrySet().stream()
+                .map(one -> new QueryParameters.Parameter(one.getKey(), String.valueOf(one.getValue())))
+                .toList());
+    }
+
+    /** Sets what is at the path. */
+    void put(Map<String, ?> document, String... path) throws AdminFailure {
+        call("PUT", path(path), QueryParameters.EMPTY, JSON.writeValueAsString(document));
+    }
+
+    /** A call with a body that may answer something; null when it doesn't. */
+    @Nullable
+    JsonNode send(String method, Map<String, ?> document, String... path) throws AdminFailure {
+        return call(method, path(path), QueryParameters.EMPTY, JSON.writeValueAsString(document));
+    }
+
+    /** All items of a list. */
+    public ArrayNode list(Map<String, String> parameters, String... path) throws AdminFailure {
+        ArrayNode all = JSON.createArrayNode();
+        pages(parameters, items -> items.forEach(all::add), path);
+        return all;
+    }
+
+    /** Hands on the items of a list, page after page. */
+    void pages(Map<String, ?> parameters, Consumer<JsonNode> items, String... path) throws AdminFailure {
+        Map<String, Object> asked = new LinkedHashMap<>(parameters);
+        String after;
+        do {
+            JsonNode page = require(call("GET", path(path), query(asked), ""));
+            items.accept(page.path("items"));
+            after = page.path("next").asString("");
+            asked.put("after", after);
+        } while (!after.isEmpty());
+    }
+
+    private static String path(String... segments) throws AdminFailure {
+        StringJoiner path = new StringJoiner("/", "/v1/", "");
+        for (String segment : segments) {
+            // The path of a disk, for instance.
+            if (segment.contains("/")) {
+                throw new AdminFailure("'" + segment + "' is no id: 'list' shows them");
+            }
+            path.add(segment);
+        }
+        return path.toString();
+    }
+
+    private JsonNode require(@Nullable JsonNode answer) throws AdminFailure {
+        if (answer == null) {
+            throw strange("an empty answer");
+        }
+        return answer;
+    }
+
+    private @Nullable JsonNode call(String method, String path, QueryParameters query, String body)
+            throws AdminFailure {
+        HttpResponse<byte[]> response =
+                send(signed(method, path, query, body), HttpResponse.BodyHandlers.ofByteArray());
+        return answer(response.statusCode(), response.body());
+    }
+
+    /** Streams the answer of a route that sends bytes into a file. */
+    void download(Map<String, ?> parameters, SavedFile target, String... path) throws AdminFailure {
+        HttpResponse<InputStream> response =
+                send(signed("GET", path(path), query(parameters), ""), HttpResponse.BodyHandlers.ofInputStream());
+        try (InputStream body = response.body()) {
+            if (response.statusCode() == 200) {
+                target.save(body);
+            } else {
+                answer(response.statusCode(), body.readAllBytes());
+                throw strange("status " + response.statusCode());
+            }
+        } catch (IOException e) {
+            throw new AdminFailure(target.file() + " was not saved: " + e.getMessage());
+        }
+    }
+
+    private HttpRequest signed(String method, String path, QueryParameters query, String body) {
+        byte[] content = body.getBytes(StandardCharsets.UTF_8);
+        Headers headers = sessionToken.isEmpty()
+                ? Headers.of("Host", authority())
+                : Headers.of("Host", authority(), "x-amz-security-token", sessionToken);
+        Request toSign = new Request(method, path, path, query, headers, null);
+        String encoded = UriEncoding.path(path) + (query.list().isEmpty() ? "" : '?' + RequestSigner.encode(query));
+        HttpRequest.Builder request = HttpRequest.newBuilder(server.resolve(encoded))
+                .timeout(TIMEOUT)
+                .method(method, HttpRequest.BodyPublishers.ofByteArray(content));
+        for (Header line : signer.sign(toSign, sha256(content), clock.millis()).headers()) {
+            if (!line.name().equals("Host")) {
+                request.header(line.name(), line.value());
+            }
+        }
+        return request.build();
+    }
+
+    private @Nullable JsonNode answer(int status, byte[] body) throws AdminFailure {
+        JsonNode answer = parse(body);
+        if (status / 100 != 2) {
+            JsonNode error = answer == null ? JSON.createObjectNode() : answer.path("error");
+            String message = error.path("message").asString("");
+            throw message.isEmpty()
+                    ? strange("status " + status)
+                    : new AdminFailure(message, error.path("code").asString(""));
+        }
+        return answer;
+    }
+
+    private <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body) throws AdminFailure {
+        try {
+            return http.send(request, body);
+        } catch (ConnectException e) {
+            throw unreachable("nothing answers there");
+        } catch (HttpTimeoutException e) {
+            throw unreachable("no answer in time");
+        } catch (SSLException e) {
+            throw unreachable(e.getMessage() + " (--ca FILE names the certificate to trust)");
+        } catch (IOException e) {
+            // A server that speaks TLS alone hangs up on anything else.
+            throw unreachable(e.getMessage()
+                    + ("http".equalsIgnoreCase(server.getScheme())
+                            ? " (if it has TLS, the address is https://…)"
+                            : ""));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw unreachable("interrupted");
+        }
+    }
+
+    private @Nullable JsonNode parse(byte[] body) throws AdminFailure {
+        if (body.length == 0) {
+            return null;
+        }
+        try {
+            return JSON.readTree(body);
+        } catch (JacksonException e) {
+            throw strange("an answer that isn't JSON");
+        }
+    }
+
+    private AdminFailure unreachable(String why) {
+        return new AdminFailure("can't reach the admin interface at " + server + ": " + why);
+    }
+
+    private AdminFailure strange(String what) {
+        return new AdminFailure(server + " is no admin interface of Coffer: it gave " + what);
+    }
+
+    /** The Host header as the JDK's client sends it: without a port that the scheme implies. */
+    private String authority() {
+        boolean secure = "https".equals(server.getScheme().toLowerCase(Locale.ROOT));
+        int port = server.getPort();
+        return port < 0 || port == (secure ? 443 : 80) ? server.getHost() : server.getHost() + ':' + port;
+    }
+
+    private static String sha256(byte[] content) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        http.close();
+    }
+}

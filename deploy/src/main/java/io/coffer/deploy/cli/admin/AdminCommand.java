@@ -1,0 +1,300 @@
+package io.coffer.deploy.cli.admin;
+
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.text.SavedText;
+import io.coffer.deploy.cli.Subcommands;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.gateway.core.outbound.Trust;
+import java.io.ByteArrayInputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code coffer admin}: what all its commands share. */
+@Command(
+        name = "admin",
+        description = "Manage identities, inspect a running store and operate it.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+public final class AdminCommand implements Callable<Integer> {
+    private static final List<Class<?>> SUBCOMMANDS = List.of(
+            TenantCommand.class,
+            AccountCommand.class,
+            UserCommand.class,
+            GroupCommand.class,
+            RoleCommand.class,
+            PolicyCommand.class,
+            ExplainCommand.class,
+            BackupCommand.class,
+            KeyCommand.class,
+            ImportCommand.class,
+            DeliveryCommand.class,
+            KmsCommand.class,
+            ListingCommands.Buckets.class,
+            DomainCommand.class,
+            ListingCommands.Regions.class,
+            NodeCommand.Nodes.class,
+            NodeCommand.Metaservers.class,
+            NodeCommand.Disks.class,
+            OrphanCommand.class,
+            ProfileCommand.class,
+            ProtectionCommand.class,
+            TokenCommand.class,
+            ListingCommands.Volumes.class,
+            RepairCommand.class,
+            UpgradeCommand.class,
+            VerifyCommand.class,
+            WebsiteCommand.class);
+
+    private static final String DEFAULT_SERVER = "http://127.0.0.1:9001";
+    private static final int MAX_PEM_BYTES = 1 << 20;
+
+    private final Map<String, String> environment;
+    private final File working;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
+    private CommandSpec spec;
+
+    @Option(
+            names = "--admin",
+            paramLabel = "URL",
+            scope = ScopeType.INHERIT,
+            description = "The URL of the admin API. Default: COFFER_ADMIN, or " + DEFAULT_SERVER)
+    private @Nullable String server;
+
+    @Option(
+            names = "--access-key",
+            paramLabel = "KEY",
+            scope = ScopeType.INHERIT,
+            description =
+                    "The access key. Default: COFFER_ACCESS_KEY, COFFER_ROOT_ACCESS_KEY, the key of the store in this directory, or AWS_ACCESS_KEY_ID")
+    private @Nullable String accessKey;
+
+    @Option(
+            names = "--secret-key",
+            paramLabel = "SECRET",
+            scope = ScopeType.INHERIT,
+            description = "The secret key. Default: from the same source as the access key")
+    private @Nullable String secretKey;
+
+    @Option(
+            names = "--session-token",
+            paramLabel = "TOKEN",
+            scope = ScopeType.INHERIT,
+            description = "The token of a temporary key. Default: COFFER_SESSION_TOKEN or AWS_SESSION_TOKEN")
+    private @Nullable String sessionToken;
+
+    @Option(
+            names = "--ca",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "Certificates to trust, in PEM. Default: those that the JDK trusts")
+    private @Nullable String ca;
+
+    @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON.")
+    private boolean json;
+
+    public AdminCommand() {
+        this(System.getenv(), new File("").getAbsoluteFile());
+    }
+
+    /** @param working the directory in which it runs */
+    AdminCommand(Map<String, String> environment, File working) {
+        this.environment = environment;
+        this.working = working;
+    }
+
+    /** This command with the subcommands that are needed to run these words, which follow {@code admin}. Without words it has all. */
+    public CommandLine commandLine(String... words) {
+        return Subcommands.add(new CommandLine(this), SUBCOMMANDS, List.of(words));
+    }
+
+    @Override
+    public Integer call() {
+        throw new ParameterException(spec.commandLine(), "Missing required command");
+    }
+
+    @Command(name = "status", description = "Show the state of the cluster.", mixinStandardHelpOptions = true)
+    int status() throws AdminFailure {
+        try (AdminClient client = client()) {
+            JsonNode status = client.get("status");
+            Set<String> emptyNotes = Stream.of("notReady", "unfinishedUpgrade")
+                    .filter(note -> !json && status.path(note).asString("").isEmpty())
+                    .collect(Collectors.toSet());
+            print(
+                    without(status, emptyNotes),
+                    Map.of("troubledDisks", List.of("diskId", "node", "path", "state", "reason")));
+            if (!json && !status.path("redundancy").asString("WHOLE").equals("WHOLE")) {
+                print("\nRun 'coffer admin repair status' to see whether repair needs you.");
+                print("If it has nothing to do, metadata are damaged or lack a copy: see the servers' logs.");
+            }
+        }
+        return 0;
+    }
+
+    @Command(name = "whoami", description = "Show the caller's identity and role.", mixinStandardHelpOptions = true)
+    int whoami() throws AdminFailure {
+        try (AdminClient client = client()) {
+            print(client.get("whoami"));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "usage",
+            description = "Show the usage of each bucket, and the total.",
+            mixinStandardHelpOptions = true)
+    int usage(
+            @Option(names = "--accounts", description = "Sum the usage by account.") boolean accounts,
+            @Option(
+                            names = "--sort",
+                            paramLabel = "COLUMN",
+                            defaultValue = "name",
+                            description = "name, size or objects; the largest first. Default: name")
+                    Usage.Order order)
+            throws AdminFailure {
+        try (AdminClient client = client()) {
+            ArrayNode buckets = client.list(Map.of(), "usage");
+            ArrayNode shown = order.sort(accounts ? Usage.byAccount(buckets) : buckets);
+            if (json) {
+                print(shown);
+            } else {
+                write(Table.of(Usage.withTotal(shown), accounts ? Usage.ACCOUNT_COLUMNS : Usage.BUCKET_COLUMNS));
+            }
+        }
+        return 0;
+    }
+
+    /** A client for one command; the caller closes it. */
+    AdminClient client() throws AdminFailure {
+        URI address = address();
+        AdminCredentials key = credentials(address);
+        require(key.accessKey(), "--access-key", RootCredentials.ACCESS_VARIABLE + " or COFFER_ACCESS_KEY");
+        require(key.secretKey(), "--secret-key", RootCredentials.SECRET_VARIABLE + " or COFFER_SECRET_KEY");
+        return new AdminClient(address, key, trust(), InstantSource.system());
+    }
+
+    /** The variables of AWS come last, because people set them for S3 in shells in which they administer the store beside them. */
+    private AdminCredentials credentials(URI address) throws AdminFailure {
+        AdminCredentials found =
+                accessKey != null && secretKey != null ? AdminCredentials.NONE : AdminCredentials.ofCoffer(environment);
+        if (found.isEmpty() && accessKey == null && secretKey == null) {
+            Optional<RootCredentials> kept = NearbyStore.credentials(working, address);
+            found = kept.isPresent()
+                    ? new AdminCredentials(kept.get().accessKey(), kept.get().secretKey(), "")
+                    : AdminCredentials.ofAws(environment);
+        }
+        return found.withOptions(accessKey, secretKey, sessionToken);
+    }
+
+    private void require(String value, String name, String variable) {
+        if (value.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "Give " + name + ", or set " + variable
+                            + ". A store of one process keeps the pair that it made in the file keys/root of its directory,"
+                            + " where it is found by commands that run in that directory, or in the one above if no other store is there");
+        }
+    }
+
+    URI address() {
+        String text = server == null ? environment.getOrDefault("COFFER_ADMIN", "") : server;
+        String address = text.isEmpty() ? DEFAULT_SERVER : text;
+        try {
+            URI uri = new URI(address);
+            boolean http = "http".equalsIgnoreCase(uri.getScheme()) || "https".equalsIgnoreCase(uri.getScheme());
+            if (http && uri.getHost() != null) {
+                return uri;
+            }
+        } catch (URISyntaxException e) {
+            // Said below.
+        }
+        throw new ParameterException(
+                spec.commandLine(), "'" + address + "' is no address of an admin interface, such as " + DEFAULT_SERVER);
+    }
+
+    Optional<SSLContext> trust() throws AdminFailure {
+        if (ca == null) {
+            return Optional.empty();
+        }
+        File file = new File(ca).getAbsoluteFile();
+        try {
+            byte[] pem = SavedText.toUtf8(RealFileSystem.at(file.getParent()).readSmall(file.getName(), MAX_PEM_BYTES));
+            return Trust.ofPem(pem).context();
+        } catch (IOException | GeneralSecurityException e) {
+            throw new AdminFailure("can't read certificates from " + ca + ": " + e.getMessage());
+        }
+    }
+
+    boolean printsJson() {
+        return json;
+    }
+
+    /** Prints a document: as JSON, or line by line. */
+    void print(JsonNode document) {
+        write(json ? document.toString() + '\n' : Table.of(document));
+    }
+
+    /** Prints a list: as JSON, or as a table of these members. */
+    void print(JsonNode items, List<String> columns) {
+        write(json ? items.toString() + '\n' : Table.of(items, columns));
+    }
+
+    /** Prints a document and some of its lists: as one piece of JSON, or line by line with tables behind. */
+    void print(JsonNode document, Map<String, List<String>> tables) {
+        if (json) {
+            print(document);
+            return;
+        }
+        StringBuilder text = new StringBuilder(Table.of(without(document, tables.keySet())));
+        tables.forEach((name, columns) -> {
+            if (!document.path(name).isEmpty()) {
+                text.append('\n').append(Table.of(document.path(name), columns));
+            }
+        });
+        write(text.toString());
+    }
+
+    private static JsonNode without(JsonNode document, Set<String> names) {
+        return ((ObjectNode) document.deepCopy()).remove(names);
+    }
+
+    /** Prints a line as it is. */
+    void print(String line) {
+        write(line + '\n');
+    }
+
+    void write(String text) {
+        PrintWriter out = spec.commandLine().getOut();
+        out.print(text);
+        out.flush();
+    }
+}

@@ -1,0 +1,141 @@
+package io.coffer.deploy.cli.admin;
+
+import io.coffer.common.cluster.KnownVersions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Finds the parts of a store that the changelog's "Changed behaviour" affects. This runs in the command and asks only routes that the store has,
+ * because the server of an earlier release cannot know of later changes. The cluster version tells which releases are new to the store.
+ */
+final class ChangedBehaviour {
+    private static final int MAX_NAMES = 10;
+
+    /** A disk with less free space takes no new data. */
+    private static final double FULL_BELOW = 0.02;
+
+    private final AdminClient client;
+    private final JsonNode status;
+    private final List<String> notes = new ArrayList<>();
+
+    private ChangedBehaviour(AdminClient client, JsonNode status) {
+        this.client = client;
+        this.status = status;
+    }
+
+    /** Returns one note for each change, with its release and the action to take. */
+    static List<String> affecting(AdminClient client, int clusterVersion) throws AdminFailure {
+        if (clusterVersion >= KnownVersions.OWN.newest()) {
+            return List.of();
+        }
+        ChangedBehaviour changes = new ChangedBehaviour(client, client.get("status"));
+        if (clusterVersion < KnownVersions.PROFILES) {
+            changes.ofSecondRelease();
+        }
+        if (clusterVersion < KnownVersions.DISK_FAULTS) {
+            changes.ofThirdRelease(clusterVersion >= KnownVersions.IDENTITIES);
+        }
+        return changes.notes;
+    }
+
+    private void ofSecondRelease() throws AdminFailure {
+        String release = "0.2.0";
+        if (isCluster()) {
+            add(release, "a removed node ends with exit code 77 instead of 3. Copy the systemd units again");
+        }
+        addNamed(
+                release,
+                names("keyId", ChangedBehaviour::isOperatorsKey, "kms", "keys"),
+                "new keys of the key store serve only their own account, unlike the keys %s."
+                        + " Follow 'coffer admin kms key create' with 'kms key share'");
+        add(
+                release,
+                "all clients see changes to keys with a plus, times in listings, part numbers, legal holds and links"
+                        + " signed by version 2, and scripts see other text from 'coffer admin'. Read CHANGELOG.md");
+    }
+
+    private void ofThirdRelease(boolean hasTenants) throws AdminFailure {
+        String release = "0.3.0";
+        addNamed(
+                release,
+                names("name", ChangedBehaviour::isDisabled, "accounts"),
+                "the accounts %s are disabled, so their buckets answer 403 to everybody."
+                        + " Disable them once more after the upgrade, so that only an operator can enable them");
+        if (hasTenants) {
+            addNamed(
+                    release,
+                    names("name", ChangedBehaviour::isDisabled, "tenants"),
+                    "the tenants %s are disabled, so their buckets answer 403 to everybody");
+            addNamed(
+                    release,
+                    names("name", _ -> true, "tenants"),
+                    "the administrators of the tenants %s can undo guards and public-access blocks that an operator"
+                            + " has set on their accounts or buckets. Set these once more after the upgrade");
+        }
+        if (!status.path("lastBackup").asString("").isEmpty()) {
+            add(
+                    release,
+                    "this store has backups, so deleted data keep their space until the next one."
+                            + " Plan for that space, or set backup.keep-deleted to 0s");
+        }
+        addNamed(
+                release,
+                names("diskId", ChangedBehaviour::isFull, "disks"),
+                "the disks %s are full, and writes that cannot get full protection without them get 507."
+                        + " Add disks or delete data");
+        addNamed(
+                release,
+                names("diskId", ChangedBehaviour::hasFailed, "disks"),
+                "the disks %s have failed. They stay listed, and without a spare new coded data are kept as copies."
+                        + " Run 'coffer admin disk replace'");
+        add(
+                release,
+                "the status is DEGRADED while members move or a dataserver is silent."
+                        + " Read CHANGELOG.md for the changes that depend on clients and configuration files");
+    }
+
+    private boolean isCluster() {
+        return status.path("nodes").asInt(0) > 1;
+    }
+
+    private static boolean isOperatorsKey(JsonNode key) {
+        return !key.path("alias").asString("").matches("alias/(aws|coffer)/.*");
+    }
+
+    private static boolean isDisabled(JsonNode customer) {
+        return !customer.path("enabled").asBoolean(true);
+    }
+
+    private static boolean hasFailed(JsonNode disk) {
+        return disk.path("state").asString("").equals("FAILED");
+    }
+
+    private static boolean isFull(JsonNode disk) {
+        return !hasFailed(disk)
+                && disk.path("freeBytes").asDouble(0)
+                        < FULL_BELOW * disk.path("totalBytes").asDouble(0);
+    }
+
+    private List<String> names(String member, Predicate<JsonNode> affected, String... list) throws AdminFailure {
+        return client.list(Map.of(), list)
+                .valueStream()
+                .filter(affected)
+                .map(item -> item.path(member).asString(""))
+                .toList();
+    }
+
+    private void addNamed(String release, List<String> names, String format) {
+        if (!names.isEmpty()) {
+            int shown = Math.min(names.size(), MAX_NAMES);
+            String more = shown == names.size() ? "" : " and " + (names.size() - shown) + " more";
+            add(release, format.formatted(String.join(", ", names.subList(0, shown)) + more));
+        }
+    }
+
+    private void add(String release, String note) {
+        notes.add("changed in " + release + ": " + note);
+    }
+}

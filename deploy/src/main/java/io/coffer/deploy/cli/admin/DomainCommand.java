@@ -1,0 +1,104 @@
+package io.coffer.deploy.cli.admin;
+
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.text.SavedText;
+import java.io.File;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code coffer admin domain}. */
+@Command(
+        name = "domain",
+        description = "Custom domains of buckets, such as www.example.com.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+final class DomainCommand extends Noun {
+    /** A chain and its key must fit into one request. */
+    private static final int MAX_PEM_BYTES = 30 * 1024;
+
+    private static final String CHAIN = "The chain in PEM, the domain's certificate first.";
+    private static final String KEY = "Its private key in PEM, unless the chain's file has it.";
+
+    @Command(name = "add", description = "Serve a bucket at a host name.", mixinStandardHelpOptions = true)
+    int add(
+            @Parameters(paramLabel = "DOMAIN") String name,
+            @Parameters(paramLabel = "BUCKET") String bucket,
+            @Option(
+                            names = "--kind",
+                            paramLabel = "KIND",
+                            defaultValue = "",
+                            description = "website (the default) or delivery.")
+                    String kind,
+            @Option(names = "--certificate", paramLabel = "FILE", defaultValue = "", description = CHAIN)
+                    String certificate,
+            @Option(names = "--key", paramLabel = "FILE", defaultValue = "", description = KEY) String key)
+            throws AdminFailure {
+        return send(
+                "POST",
+                given("name", name, "bucket", bucket, "kind", kind, "certificate", read(certificate), "key", read(key)),
+                "domains");
+    }
+
+    @Command(name = "list", description = "List domains.", mixinStandardHelpOptions = true)
+    int list() throws AdminFailure {
+        return listPages(Map.of(), List.of("name", "kind", "bucket", "state", "certificateExpires"), "domains");
+    }
+
+    @Command(name = "show", description = "Show a domain.", mixinStandardHelpOptions = true)
+    int show(@Parameters(paramLabel = "DOMAIN") String name) throws AdminFailure {
+        return get("domains", name);
+    }
+
+    @Command(
+            name = "set-certificate",
+            description = "Set or renew a domain's certificate.",
+            mixinStandardHelpOptions = true)
+    int setCertificate(
+            @Parameters(paramLabel = "DOMAIN") String name,
+            @Option(names = "--certificate", paramLabel = "FILE", required = true, description = CHAIN)
+                    String certificate,
+            @Option(names = "--key", paramLabel = "FILE", defaultValue = "", description = KEY) String key)
+            throws AdminFailure {
+        return send("PUT", given("certificate", read(certificate), "key", read(key)), "domains", name, "certificate");
+    }
+
+    @Command(
+            name = "remove-certificate",
+            description = "Delete a domain's certificate.",
+            mixinStandardHelpOptions = true)
+    int removeCertificate(@Parameters(paramLabel = "DOMAIN") String name) throws AdminFailure {
+        return tell("DELETE", "domains", name, "certificate");
+    }
+
+    @Command(
+            name = "remove",
+            aliases = "delete",
+            description = "Remove a domain from its bucket.",
+            mixinStandardHelpOptions = true)
+    int remove(@Parameters(paramLabel = "DOMAIN") String name) throws AdminFailure {
+        return tell("DELETE", "domains", name);
+    }
+
+    /** The text of a file; empty if none is named. */
+    private static String read(String name) throws AdminFailure {
+        if (name.isEmpty()) {
+            return "";
+        }
+        File file = new File(name).getAbsoluteFile();
+        String text;
+        try {
+            text = SavedText.strip(SavedText.decodeLeniently(
+                    RealFileSystem.at(String.valueOf(file.getParent())).readSmall(file.getName(), MAX_PEM_BYTES)));
+        } catch (IOException e) {
+            throw new AdminFailure("can't read " + name + ": " + e.getMessage());
+        }
+        if (text.isEmpty()) {
+            throw new AdminFailure(name + " is empty");
+        }
+        return text;
+    }
+}

@@ -1,0 +1,158 @@
+package io.coffer.deploy.cli.admin;
+
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.deploy.cli.minio.ImportReport;
+import io.coffer.deploy.cli.minio.MinioExport;
+import io.coffer.deploy.cli.minio.MinioImport;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code coffer admin import}. It works with a key of the chosen account, which it makes for the purpose and deletes afterwards. */
+@Command(
+        name = "import",
+        description = "Import users, keys and settings from another store.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+final class ImportCommand extends Noun {
+    private static final String KEY_DESCRIPTION = "Made by coffer admin import for one run";
+
+    @Command(
+            name = "minio",
+            description =
+                    "Import the files of 'mc admin cluster iam export' and 'mc admin cluster bucket export'. It can be repeated. The exit code is 1 if anything was skipped.",
+            mixinStandardHelpOptions = true)
+    int minio(
+            @Parameters(paramLabel = "FILE", arity = "1..*", description = "Zip files that mc has written.")
+                    List<String> files,
+            @Option(
+                            names = "--account",
+                            paramLabel = "NAME",
+                            defaultValue = "root",
+                            description = "The id or name of the target account. Default: root")
+                    String account,
+            @Option(
+                            names = "--s3",
+                            paramLabel = "URL",
+                            description =
+                                    "The store's S3 address. Default: port 9000, if the admin interface is at port 9001")
+                    @Nullable
+                    URI s3,
+            @Option(
+                            names = "--region",
+                            paramLabel = "REGION",
+                            defaultValue = "us-east-1",
+                            description = "The store's region. Default: us-east-1")
+                    String region,
+            @Option(
+                            names = "--minio-root",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "MinIO's root user. Its service accounts become keys of the account itself.")
+                    String minioRoot)
+            throws AdminFailure {
+        List<MinioExport> exports = new ArrayList<>();
+        for (String file : files) {
+            exports.add(read(file));
+        }
+        URI address = s3Address(s3);
+        ImportReport report = new ImportReport();
+        try (AdminClient client = admin.client()) {
+            deleteOwnKeys(client, account);
+            JsonNode key = client.post(Map.of("account", account, "description", KEY_DESCRIPTION), "keys");
+            MinioImport.Target target = new MinioImport.Target(
+                    address,
+                    region,
+                    key.path("accessKey").asString(),
+                    key.path("secretKey").asString(),
+                    admin.trust());
+            String failure = run(exports, target, minioRoot, report);
+            print(report);
+            try {
+                deleteOwnKeys(client, account);
+            } catch (AdminFailure e) {
+                failure = failure.isEmpty() ? String.valueOf(e.getMessage()) : failure;
+            }
+            if (!failure.isEmpty()) {
+                throw new AdminFailure("the import broke off and can be run again: " + failure);
+            }
+        }
+        return report.notTaken().isEmpty() ? 0 : 1;
+    }
+
+    /** Returns why it broke off; empty if it did not. */
+    private static String run(
+            List<MinioExport> exports, MinioImport.Target target, String minioRoot, ImportReport report) {
+        try {
+            MinioImport.run(exports, target, minioRoot, report);
+            return "";
+        } catch (IOException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    private static MinioExport read(String name) throws AdminFailure {
+        File file = new File(name).getAbsoluteFile();
+        if (!file.isFile()) {
+            throw new AdminFailure("there is no file " + name);
+        }
+        try {
+            return MinioExport.read(
+                    RealFileSystem.at(file.getParent()).readSmall(file.getName(), MinioExport.MAX_BYTES));
+        } catch (IOException e) {
+            throw new AdminFailure("can't import " + name + ": " + e.getMessage());
+        }
+    }
+
+    private URI s3Address(@Nullable URI given) throws AdminFailure {
+        if (given == null) {
+            URI server = admin.address();
+            if (server.getPort() != 9001) {
+                throw new AdminFailure("give the store's S3 address with --s3");
+            }
+            return URI.create(server.getScheme() + "://" + server.getHost() + ":9000");
+        }
+        if (given.getHost() == null || !String.valueOf(given.getScheme()).matches("(?i)https?")) {
+            throw new AdminFailure("'" + given + "' is no S3 address, such as http://127.0.0.1:9000");
+        }
+        return given;
+    }
+
+    /** Also deletes the key of an earlier run that was killed. Nobody knows the secret of such a key any more. */
+    private static void deleteOwnKeys(AdminClient client, String account) throws AdminFailure {
+        for (JsonNode key : client.list(Map.of("account", account), "keys")) {
+            if (key.path("description").asString("").equals(KEY_DESCRIPTION)) {
+                client.tell("DELETE", "keys", key.path("accessKey").asString());
+            }
+        }
+    }
+
+    private void print(ImportReport report) {
+        if (admin.printsJson()) {
+            ObjectNode document = JsonMapper.shared().createObjectNode();
+            document.putPOJO("taken", report.taken());
+            document.putPOJO("changed", report.changed());
+            document.putPOJO("notTaken", report.notTaken());
+            admin.print(document);
+            return;
+        }
+        report.taken().forEach((kind, count) -> admin.print("Taken: " + kind + " (" + count + ")"));
+        report.changed().forEach(remark -> print("Changed", remark));
+        report.notTaken().forEach(remark -> print("Not taken", remark));
+    }
+
+    private void print(String what, ImportReport.Remark remark) {
+        String line = what + ": " + remark.kind() + " " + remark.name() + ". " + remark.reason();
+        admin.print(line.replaceAll("\\p{Cc}", "?"));
+    }
+}

@@ -1,0 +1,213 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** {@code coffer admin key}. */
+@Command(
+        name = "key",
+        description = "Access keys.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+final class KeyCommand extends Noun {
+    /** What can be said of a key when it is made, and changed later. */
+    static final class Settings {
+        @Option(names = "--name", paramLabel = "NAME", description = "A display name.")
+        private @Nullable String name;
+
+        @Option(names = "--description", paramLabel = "D", description = "A description.")
+        private @Nullable String description;
+
+        @Option(
+                names = "--policy",
+                paramLabel = "FILE",
+                description = "Limits the key to what this policy allows; - for standard input.")
+        private @Nullable String policy;
+
+        @Option(
+                names = "--expires",
+                paramLabel = "TIME",
+                description = "A time such as 2030-01-31T12:00:00Z, a day, or a duration such as 90d.")
+        private @Nullable String expires;
+
+        Map<String, Object> given() throws AdminFailure {
+            Map<String, Object> members = new LinkedHashMap<>();
+            Optional.ofNullable(name).ifPresent(value -> members.put("name", value));
+            Optional.ofNullable(description).ifPresent(value -> members.put("description", value));
+            Optional.ofNullable(expires).ifPresent(value -> members.put("expires", value));
+            if (policy != null) {
+                members.put("policy", policy.isEmpty() ? "" : PolicyFile.read(policy));
+            }
+            return members;
+        }
+    }
+
+    @Command(
+            name = "create",
+            description =
+                    "Create a key. Its secret is shown only once. With a policy or an expiry it is a service account.",
+            mixinStandardHelpOptions = true)
+    int create(
+            @Option(
+                            names = "--account",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description =
+                                    "The id or name of the owning account. Without --user the key has all rights of the account.")
+                    String account,
+            @Option(
+                            names = "--user",
+                            paramLabel = "NAME",
+                            description = "The owning user, in the caller's account unless --account is given.")
+                    @Nullable
+                    String user,
+            @Option(names = "--own", description = "Create the key for the caller.") boolean own,
+            @Mixin Settings settings)
+            throws AdminFailure {
+        if (own == (!account.isEmpty() || user != null)) {
+            throw misuse("Say whose key it is: give --account, --user or both, or else --own");
+        }
+        Map<String, Object> key = given("account", account);
+        key.putAll(settings.given());
+        if (user != null) {
+            key.put("user", user);
+        }
+        // An unset variable in a script must not yield a key with more rights than were meant.
+        if (Stream.of("user", "policy", "expires").anyMatch(name -> "".equals(key.get(name)))) {
+            throw misuse("--user, --policy or --expires is empty: leave it out for a key without that limit");
+        }
+        try (AdminClient client = admin.client()) {
+            // A gateway of an earlier release would ignore what limits the key. It does not know this route, so the
+            // command fails there.
+            if (!Set.of("account", "description").containsAll(key.keySet()) || own) {
+                JsonNode caller = client.get("whoami");
+                key.putIfAbsent("account", caller.path("accountId").asString(""));
+                if (own) {
+                    key.put("user", caller.path("user").asString(""));
+                }
+            }
+            admin.print(client.post(key, "keys"));
+        }
+        return 0;
+    }
+
+    @Command(name = "list", description = "List the keys that the caller may see.", mixinStandardHelpOptions = true)
+    int list(
+            @Option(
+                            names = "--account",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Only keys of this account.")
+                    String account,
+            @Option(names = "--user", paramLabel = "NAME", defaultValue = "", description = "Only keys of this user.")
+                    String user)
+            throws AdminFailure {
+        return listPages(
+                given("account", account, "user", user, "users", "true"),
+                List.of(
+                        "accessKey",
+                        "accountId",
+                        "description",
+                        "enabled",
+                        "created",
+                        "user",
+                        "name",
+                        "expires",
+                        "lastUsed"),
+                "keys");
+    }
+
+    @Command(
+            name = "show",
+            description = "Show a key with its policy and its last use.",
+            mixinStandardHelpOptions = true)
+    int show(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
+        return get("keys", accessKey);
+    }
+
+    @Command(
+            name = "set",
+            description = "Change only the given attributes. An empty value removes one.",
+            mixinStandardHelpOptions = true)
+    int set(@Parameters(paramLabel = "ID") String accessKey, @Mixin Settings settings) throws AdminFailure {
+        return send("PATCH", settings.given(), "keys", accessKey);
+    }
+
+    @Command(name = "rename", description = "Rename a key.", mixinStandardHelpOptions = true)
+    int rename(@Parameters(paramLabel = "ID") String accessKey, @Parameters(paramLabel = "NAME") String name)
+            throws AdminFailure {
+        return send("PATCH", Map.of("name", name), "keys", accessKey);
+    }
+
+    @Command(
+            name = "rotate",
+            description = "Replace a key's secret. The new one is shown only once.",
+            mixinStandardHelpOptions = true)
+    int rotate(
+            @Parameters(paramLabel = "ID") String accessKey,
+            @Option(
+                            names = "--overlap",
+                            paramLabel = "TIME",
+                            defaultValue = "",
+                            description =
+                                    "How long the old secret stays valid, such as 1h. Default: it expires at once.")
+                    String overlap)
+            throws AdminFailure {
+        return send("POST", given("overlap", overlap), "keys", accessKey, "rotate");
+    }
+
+    @Command(
+            name = "report",
+            description = "List keys that are unused, old or overprivileged.",
+            mixinStandardHelpOptions = true)
+    int report(
+            @Option(
+                            names = "--account",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Only keys of this account.")
+                    String account,
+            @Option(
+                            names = "--unused-for",
+                            paramLabel = "TIME",
+                            defaultValue = "",
+                            description = "Report keys unused for this long. Default: 90d.")
+                    String unusedFor,
+            @Option(
+                            names = "--older-than",
+                            paramLabel = "TIME",
+                            defaultValue = "",
+                            description = "Report secrets older than this. Default: 365d.")
+                    String olderThan)
+            throws AdminFailure {
+        return listPages(
+                given("account", account, "unusedFor", unusedFor, "olderThan", olderThan),
+                List.of("accessKey", "account", "user", "name", "findings", "secretMade", "lastUsed"),
+                "key-report");
+    }
+
+    @Command(name = "disable", aliases = "deactivate", description = "Disable a key.", mixinStandardHelpOptions = true)
+    int disable(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
+        return tell("POST", "keys", accessKey, "disable");
+    }
+
+    @Command(name = "enable", description = "Enable a disabled key.", mixinStandardHelpOptions = true)
+    int enable(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
+        return tell("POST", "keys", accessKey, "enable");
+    }
+
+    @Command(name = "delete", description = "Delete a key.", mixinStandardHelpOptions = true)
+    int delete(@Parameters(paramLabel = "ID") String accessKey) throws AdminFailure {
+        return tell("DELETE", "keys", accessKey);
+    }
+}

@@ -1,0 +1,24 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.Map;
+import picocli.CommandLine.Command;
+
+/** {@code coffer admin kms}. */
+@Command(
+        name = "kms",
+        description = "Key management: the keys that wrap the data keys of encrypted objects.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = KmsKeyCommand.class)
+final class KmsCommand extends Noun {
+    @Command(
+            name = "rewrap",
+            description = "Rewrap all keys with the current root key. Object data is not rewritten.",
+            mixinStandardHelpOptions = true)
+    int rewrap() throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            admin.print(client.post(Map.of(), "kms", "rewrap"));
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,97 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** The nouns that can only be listed: {@code coffer admin bucket|region|volume list}, and the other commands about buckets. */
+final class ListingCommands {
+    private ListingCommands() {}
+
+    /** A noun with the one command {@code list}. */
+    abstract static class Listing extends Noun {
+        private final String path;
+        private final List<String> columns;
+
+        Listing(String path, List<String> columns) {
+            this.path = path;
+            this.columns = columns;
+        }
+
+        @Command(name = "list", description = "List all of them.", mixinStandardHelpOptions = true)
+        int list() throws AdminFailure {
+            try (AdminClient client = admin.client()) {
+                admin.print(client.list(Map.of(), path), columns);
+            }
+            return 0;
+        }
+    }
+
+    @Command(name = "bucket", description = "Buckets of all accounts.", mixinStandardHelpOptions = true)
+    static final class Buckets extends Listing {
+        Buckets() {
+            super(
+                    "buckets",
+                    List.of("name", "ownerId", "region", "state", "versioning", "created", "owner", "protection"));
+        }
+
+        @Command(name = "delete", description = "Delete a bucket of any account.", mixinStandardHelpOptions = true)
+        int delete(
+                @Parameters(paramLabel = "NAME") String bucket,
+                @Option(names = "--force", description = "Also delete its contents, except locked versions.")
+                        boolean force)
+                throws AdminFailure {
+            try (AdminClient client = admin.client()) {
+                JsonNode purge = client.ask("DELETE", force ? Map.of("force", "true") : Map.of(), "buckets", bucket);
+                if (purge != null) {
+                    admin.print(purge);
+                }
+            }
+            return 0;
+        }
+
+        @Command(
+                name = "misnamed",
+                description = "List the buckets whose names break their owners' current naming rules.",
+                mixinStandardHelpOptions = true)
+        int misnamed() throws AdminFailure {
+            try (AdminClient client = admin.client()) {
+                admin.print(client.list(Map.of("misnamed", "true"), "buckets"), List.of("name", "owner", "brokenRule"));
+            }
+            return 0;
+        }
+
+        @Command(
+                name = "purges",
+                description = "List the buckets that are being deleted with their contents, and the progress.",
+                mixinStandardHelpOptions = true)
+        int purges() throws AdminFailure {
+            try (AdminClient client = admin.client()) {
+                admin.print(
+                        client.list(Map.of(), "purges"),
+                        List.of("bucket", "ownerId", "state", "versions", "bytes", "locked", "begun"));
+            }
+            return 0;
+        }
+    }
+
+    @Command(
+            name = "region",
+            description = "Regions, and the sites that store their data.",
+            mixinStandardHelpOptions = true)
+    static final class Regions extends Listing {
+        Regions() {
+            super("regions", List.of("name", "isDefault", "protection", "sites"));
+        }
+    }
+
+    @Command(name = "volume", description = "Volumes and the disks that hold them.", mixinStandardHelpOptions = true)
+    static final class Volumes extends Listing {
+        Volumes() {
+            super("volumes", List.of("volumeId", "epoch", "policy", "scheme", "state", "behind", "members"));
+        }
+    }
+}

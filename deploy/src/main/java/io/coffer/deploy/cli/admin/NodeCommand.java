@@ -1,0 +1,141 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** {@code coffer admin node}, {@code metaserver} and {@code disk}: what a cluster is made of. */
+final class NodeCommand {
+    private NodeCommand() {}
+
+    @Command(
+            name = "node",
+            description = "The processes of the cluster.",
+            mixinStandardHelpOptions = true,
+            synopsisSubcommandLabel = "COMMAND")
+    static final class Nodes extends Noun {
+        @Command(name = "list", description = "List nodes.", mixinStandardHelpOptions = true)
+        int list() throws AdminFailure {
+            return list("nodes", List.of("name", "role", "state", "draining", "location", "address", "nodeId"));
+        }
+
+        @Command(
+                name = "drain",
+                description = "Move a dataserver's data to other nodes, and place no new data on it.",
+                mixinStandardHelpOptions = true)
+        int drain(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
+                throws AdminFailure {
+            return tell("POST", "nodes", node, "drain");
+        }
+
+        @Command(name = "undrain", description = "Return a drained node to service.", mixinStandardHelpOptions = true)
+        int undrain(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
+                throws AdminFailure {
+            return tell("POST", "nodes", node, "undrain");
+        }
+
+        @Command(
+                name = "lost",
+                description = "Declare a dataserver that is down lost, and rebuild its data on other nodes now.",
+                mixinStandardHelpOptions = true)
+        int lost(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
+                throws AdminFailure {
+            return tell("POST", "nodes", node, "lost");
+        }
+
+        @Command(
+                name = "remove",
+                description = "Remove an empty node from the cluster permanently.",
+                mixinStandardHelpOptions = true)
+        int remove(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
+                throws AdminFailure {
+            return tell("DELETE", "nodes", node);
+        }
+    }
+
+    @Command(
+            name = "metaserver",
+            description = "The metaservers and their metadata groups.",
+            mixinStandardHelpOptions = true,
+            synopsisSubcommandLabel = "COMMAND")
+    static final class Metaservers extends Noun {
+        @Command(name = "list", description = "List the metadata groups.", mixinStandardHelpOptions = true)
+        int list() throws AdminFailure {
+            try (AdminClient client = admin.client()) {
+                JsonNode groups = client.list(Map.of(), "metaservers");
+                if (groups.isEmpty() && !admin.printsJson()) {
+                    admin.print("There are no metaservers to list: a store of one process keeps its metadata itself.");
+                } else {
+                    admin.print(groups, List.of("groupId", "kind", "leader", "members", "behind"));
+                }
+            }
+            return 0;
+        }
+
+        @Command(name = "add", description = "Add a metaserver to every group.", mixinStandardHelpOptions = true)
+        int add(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
+                throws AdminFailure {
+            return tell("POST", "metaservers", node);
+        }
+
+        @Command(
+                name = "remove",
+                description = "Remove a metaserver from every group.",
+                mixinStandardHelpOptions = true)
+        int remove(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
+                throws AdminFailure {
+            return tell("DELETE", "metaservers", node);
+        }
+    }
+
+    @Command(
+            name = "disk",
+            description = "The disks of the dataservers.",
+            mixinStandardHelpOptions = true,
+            synopsisSubcommandLabel = "COMMAND")
+    static final class Disks extends Noun {
+        @Command(name = "list", description = "List disks.", mixinStandardHelpOptions = true)
+        int list() throws AdminFailure {
+            return list("disks", List.of("diskId", "node", "path", "state", "totalBytes", "freeBytes", "reason"));
+        }
+
+        @Command(
+                name = "replace",
+                description = "Declare a disk permanently lost, so that a new disk can take its path.",
+                mixinStandardHelpOptions = true)
+        int replace(@Parameters(paramLabel = "DISK", description = "The id of the lost disk.") String disk)
+                throws AdminFailure {
+            return tell("POST", "disks", disk, "replace");
+        }
+
+        @Command(
+                name = "adopt",
+                description = "Assign disks and their data to the dataserver on which they are now mounted.",
+                mixinStandardHelpOptions = true)
+        int adopt(
+                @Parameters(paramLabel = "DISK", arity = "1..*", description = "The id of a disk.") List<String> disks,
+                @Option(
+                                names = "--node",
+                                required = true,
+                                paramLabel = "NODE",
+                                description = "The dataserver's name or id.")
+                        String node)
+                throws AdminFailure {
+            for (String disk : disks) {
+                send("POST", Map.of("node", node), "disks", disk, "adopt");
+            }
+            return 0;
+        }
+
+        @Command(
+                name = "remove",
+                description = "Remove a permanently lost disk that no volume uses any more.",
+                mixinStandardHelpOptions = true)
+        int remove(@Parameters(paramLabel = "DISK") String disk) throws AdminFailure {
+            return tell("DELETE", "disks", disk);
+        }
+    }
+}

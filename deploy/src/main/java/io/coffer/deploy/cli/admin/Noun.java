@@ -1,0 +1,99 @@
+package io.coffer.deploy.cli.admin;
+
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+
+/** What {@code coffer admin} can do something with: a command that has only commands, and asks for one of them. */
+abstract class Noun implements Callable<Integer> {
+    @ParentCommand
+    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
+    AdminCommand admin;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
+    private CommandSpec spec;
+
+    @Override
+    public final Integer call() {
+        throw misuse("Missing required command");
+    }
+
+    /** Prints all that there is. */
+    final int list(String path, List<String> columns) throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            admin.print(client.list(Map.of(), path), columns);
+        }
+        return 0;
+    }
+
+    /** Prints a list that may be very long, one page at a time. */
+    final int listPages(Map<String, ?> parameters, List<String> columns, String... path) throws AdminFailure {
+        Map<String, Object> paged = new LinkedHashMap<>(parameters);
+        paged.put("limit", AdminRequest.MAX_LIMIT);
+        PagePrinter printer = new PagePrinter(admin, columns);
+        try (AdminClient client = admin.client()) {
+            client.pages(paged, printer::print, path);
+        }
+        printer.end();
+        return 0;
+    }
+
+    final int get(String... path) throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            admin.print(client.get(path));
+        }
+        return 0;
+    }
+
+    /** Sends a document, and prints the answer if there is one. */
+    final int send(String method, Map<String, ?> document, String... path) throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            JsonNode answer = client.send(method, document, path);
+            if (answer != null) {
+                admin.print(answer);
+            }
+        }
+        return 0;
+    }
+
+    final int delete(boolean force, String... path) throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            client.ask("DELETE", flag("force", force), path);
+        }
+        return 0;
+    }
+
+    final ParameterException misuse(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
+    static Map<String, String> flag(String name, boolean on) {
+        return on ? Map.of(name, "true") : Map.of();
+    }
+
+    /** A new map of those names whose values are not empty. */
+    static Map<String, Object> given(String... namesAndValues) {
+        Map<String, Object> members = new LinkedHashMap<>();
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            if (!namesAndValues[i + 1].isEmpty()) {
+                members.put(namesAndValues[i], namesAndValues[i + 1]);
+            }
+        }
+        return members;
+    }
+
+    final int tell(String method, String... path) throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            client.tell(method, path);
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,31 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.List;
+import java.util.StringJoiner;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Shows the plan of a protection policy to people. */
+final class PlanText {
+    private PlanText() {}
+
+    static String of(JsonNode plan) {
+        StringBuilder text =
+                new StringBuilder(Table.of(((ObjectNode) plan.deepCopy()).remove(List.of("lacks", "losses", "notes"))));
+        if (plan.has("losses")) {
+            text.append("\nHow many domains may be lost at once, whichever they are:\n")
+                    .append(Table.of(
+                            plan.path("losses"),
+                            List.of("domain", "present", "writes", "writesAsCopies", "reads", "rebuilds", "weakest")));
+        }
+        plan.path("notes").forEach(note -> text.append('\n').append(note.asString("")));
+        return text.toString().stripTrailing();
+    }
+
+    /** What the cluster lacks, in one line. */
+    static String lacks(JsonNode plan) {
+        StringJoiner lacks = new StringJoiner(". ", "the cluster is too small: ", "");
+        plan.path("lacks").forEach(lack -> lacks.add(lack.asString("")));
+        return lacks.toString();
+    }
+}

@@ -1,0 +1,55 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that define a protection policy. The server checks them, and fills in those that are left out. */
+final class PolicyOptions {
+    @Option(
+            names = "--large",
+            paramLabel = "SCHEME",
+            description = "The scheme of large objects: replica-N or ec-K+M. Default: the store's configured scheme")
+    private String large = "";
+
+    @Option(
+            names = "--small",
+            paramLabel = "SCHEME",
+            description =
+                    "The scheme of small objects. Default: enough copies to tolerate as many failures as --large, at most five")
+    private String small = "";
+
+    @Option(
+            names = "--small-below",
+            paramLabel = "SIZE",
+            description = "Objects are small below this size, such as 128KiB. Default for ec-K+M: K times 64KiB")
+    private String smallBelow = "";
+
+    @Option(
+            names = "--across",
+            paramLabel = "DOMAIN",
+            description =
+                    "The failure domain: site, rack, host, node or disk. Default: the widest of which there are enough")
+    private String across = "";
+
+    @Option(
+            names = "--sites",
+            paramLabel = "SITE[,SITE...]",
+            description = "Store object data only in these sites. Default: all sites")
+    private @Nullable String sites;
+
+    /** The options as the fields of an admin request; the caller may add more. */
+    Map<String, String> fields() throws AdminFailure {
+        Map<String, String> fields =
+                new TreeMap<>(Map.of("large", large, "small", small, "smallBelow", smallBelow, "across", across));
+        // An earlier release refuses this field, also when it is empty.
+        if (sites != null) {
+            if (sites.isBlank()) {
+                throw new AdminFailure("--sites names no site; leave it out for a policy that uses all");
+            }
+            fields.put("sites", sites);
+        }
+        return fields;
+    }
+}

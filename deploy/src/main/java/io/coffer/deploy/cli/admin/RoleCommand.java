@@ -1,0 +1,54 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code coffer admin role}. */
+@Command(
+        name = "role",
+        description = "Roles, which grant rights for the duration of a session.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+final class RoleCommand extends Noun {
+    @Command(name = "create", description = "Create a role.", mixinStandardHelpOptions = true)
+    int create(
+            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "FILE", description = "Its trust policy; - for standard input.") String file,
+            @Mixin AccountOption account,
+            @Option(names = "--description", paramLabel = "D", defaultValue = "", description = "A description.")
+                    String description)
+            throws AdminFailure {
+        return send(
+                "POST",
+                given("name", name, "trustPolicy", PolicyFile.read(file), "description", description),
+                account.path("roles"));
+    }
+
+    @Command(name = "list", description = "List roles.", mixinStandardHelpOptions = true)
+    int list(@Mixin AccountOption account) throws AdminFailure {
+        return listPages(
+                Map.of(), List.of("name", "maxSessionSeconds", "description", "created"), account.path("roles"));
+    }
+
+    @Command(name = "show", description = "Show a role and its policies.", mixinStandardHelpOptions = true)
+    int show(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
+        return get(account.path("roles", name));
+    }
+
+    @Command(
+            name = "revoke-sessions",
+            description = "Revoke all current sessions of a role.",
+            mixinStandardHelpOptions = true)
+    int revokeSessions(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
+        return tell("POST", account.path("roles", name, "revoke-sessions"));
+    }
+
+    @Command(name = "delete", description = "Delete a role, which ends its sessions.", mixinStandardHelpOptions = true)
+    int delete(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
+        return tell("DELETE", account.path("roles", name));
+    }
+}

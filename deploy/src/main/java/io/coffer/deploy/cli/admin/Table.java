@@ -1,0 +1,96 @@
+package io.coffer.deploy.cli.admin;
+
+import io.coffer.common.unit.DataSize;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+
+/** Shows documents to people: lists in columns, single ones line by line. */
+final class Table {
+    private static final String GAP = "  ";
+
+    /** How members end that are numbers of bytes. */
+    private static final String BYTES = "bytes";
+
+    private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
+
+    private Table() {}
+
+    /** @param columns names of members, in order; each is its column's heading */
+    static String of(JsonNode items, List<String> columns) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(columns.stream().map(Table::heading).toList());
+        for (JsonNode item : items) {
+            rows.add(columns.stream()
+                    .map(column -> text(column, item.path(column)))
+                    .toList());
+        }
+        int[] widths = new int[columns.size()];
+        for (List<String> row : rows) {
+            for (int i = 0; i < widths.length; i++) {
+                widths[i] = Math.max(widths[i], row.get(i).length());
+            }
+        }
+        StringBuilder out = new StringBuilder();
+        for (List<String> row : rows) {
+            StringBuilder line = new StringBuilder();
+            for (int i = 0; i < widths.length; i++) {
+                line.append(row.get(i))
+                        .repeat(' ', widths[i] - row.get(i).length())
+                        .append(GAP);
+            }
+            out.append(line.toString().stripTrailing()).append('\n');
+        }
+        return out.toString();
+    }
+
+    static String of(JsonNode document) {
+        int width =
+                document.propertyNames().stream().mapToInt(String::length).max().orElse(0);
+        StringBuilder out = new StringBuilder();
+        for (String name : document.propertyNames()) {
+            out.append(name).repeat(' ', width - name.length()).append(GAP).append(text(name, document.path(name)));
+            out.append('\n');
+        }
+        return out.toString();
+    }
+
+    /** {@code accountId} becomes {@code ACCOUNT ID}. */
+    private static String heading(String name) {
+        StringBuilder out = new StringBuilder();
+        for (int i = 0; i < name.length(); i++) {
+            if (Character.isUpperCase(name.charAt(i))) {
+                out.append(' ');
+            }
+            out.append(name.charAt(i));
+        }
+        return out.toString().toUpperCase(Locale.ROOT);
+    }
+
+    private static String text(String name, JsonNode value) {
+        if (value.isArray()) {
+            return names(value);
+        }
+        if (value.isIntegralNumber() && name.toLowerCase(Locale.ROOT).endsWith(BYTES)) {
+            return value.asLong() < 0
+                    ? value.asString("")
+                    : DataSize.ofBytes(value.asLong()).rounded();
+        }
+        String text = value.isObject() ? value.toString() : value.asString("");
+        // Tenants write these texts, and operators read them in a terminal.
+        return text.isEmpty() ? "-" : CONTROL.matcher(text).replaceAll("?");
+    }
+
+    /** What a list names: itself, or the nodes that its items are on. */
+    private static String names(JsonNode list) {
+        StringJoiner names = new StringJoiner(",");
+        names.setEmptyValue("-");
+        for (JsonNode item : list) {
+            names.add(item.isObject() ? item.path("node").asString("?") : item.asString("?"));
+        }
+        return names.toString();
+    }
+}

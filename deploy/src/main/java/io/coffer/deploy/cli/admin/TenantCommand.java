@@ -1,0 +1,52 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code coffer admin tenant}. */
+@Command(
+        name = "tenant",
+        description = "Tenants: sets of accounts with their own administrators.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+final class TenantCommand extends Noun {
+    @Command(name = "create", description = "Create a tenant.", mixinStandardHelpOptions = true)
+    int create(
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--description", paramLabel = "D", defaultValue = "", description = "A description.")
+                    String description)
+            throws AdminFailure {
+        return send("POST", given("name", name, "description", description), "tenants");
+    }
+
+    @Command(name = "list", description = "List tenants.", mixinStandardHelpOptions = true)
+    int list() throws AdminFailure {
+        return listPages(Map.of(), List.of("name", "description", "enabled", "created"), "tenants");
+    }
+
+    @Command(name = "show", description = "Show a tenant.", mixinStandardHelpOptions = true)
+    int show(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
+        return get("tenants", name);
+    }
+
+    @Command(
+            name = "disable",
+            description = "Disable a tenant, so that all its keys are refused.",
+            mixinStandardHelpOptions = true)
+    int disable(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
+        return tell("POST", "tenants", name, "disable");
+    }
+
+    @Command(name = "enable", description = "Enable a disabled tenant.", mixinStandardHelpOptions = true)
+    int enable(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
+        return tell("POST", "tenants", name, "enable");
+    }
+
+    @Command(name = "delete", description = "Delete a tenant that has no accounts.", mixinStandardHelpOptions = true)
+    int delete(@Parameters(paramLabel = "NAME") String name) throws AdminFailure {
+        return tell("DELETE", "tenants", name);
+    }
+}

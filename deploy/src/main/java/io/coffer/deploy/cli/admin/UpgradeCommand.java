@@ -1,0 +1,109 @@
+package io.coffer.deploy.cli.admin;
+
+import io.coffer.common.cluster.KnownVersions;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code coffer admin upgrade}. */
+@Command(
+        name = "upgrade",
+        description = "Upgrades of the cluster to another release.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+final class UpgradeCommand extends Noun {
+    private static final Map<String, List<String>> TABLES = Map.of("nodes", List.of("node", "role", "state", "knows"));
+
+    @Command(
+            name = "check",
+            description =
+                    "List the obstacles to an upgrade to this release, and the changes that affect the store. The exit code is 1 if there is an obstacle.",
+            mixinStandardHelpOptions = true)
+    int check() throws AdminFailure {
+        ObjectNode check;
+        try (AdminClient client = admin.client()) {
+            OptionalInt version = clusterVersion(client);
+            check = version.isPresent() ? (ObjectNode) client.get("upgrade", "check") : checkFirstRelease(client);
+            ChangedBehaviour.affecting(client, version.orElse(KnownVersions.FIRST))
+                    .forEach(check.putArray("changes")::add);
+        }
+        boolean ready = check.path("ready").asBoolean();
+        if (admin.printsJson()) {
+            admin.print(check);
+        } else {
+            check.path("obstacles").forEach(obstacle -> admin.print(obstacle.asString("")));
+            if (ready) {
+                admin.print("nothing stands in the way of an upgrade");
+            }
+            check.path("warnings").forEach(warning -> admin.print("warning: " + warning.asString("")));
+            check.path("changes").forEach(change -> admin.print(change.asString("")));
+        }
+        return ready ? 0 : 1;
+    }
+
+    /** Empty for a server of the first release, which has no routes for upgrades. */
+    private static OptionalInt clusterVersion(AdminClient client) throws AdminFailure {
+        try {
+            return OptionalInt.of(client.get("upgrade").path("version").asInt());
+        } catch (AdminFailure e) {
+            if (e.code().equals("NoSuchPath")) {
+                return OptionalInt.empty();
+            }
+            throw e;
+        }
+    }
+
+    private static ObjectNode checkFirstRelease(AdminClient client) throws AdminFailure {
+        JsonNode status = client.get("status");
+        ObjectNode check = JsonNodeFactory.instance.objectNode();
+        ArrayNode obstacles = check.putArray("obstacles");
+        String redundancy = status.path("redundancy").asString("");
+        if (!redundancy.equals("WHOLE")) {
+            obstacles.add("redundancy is " + redundancy + ": wait until it is WHOLE");
+        }
+        if (status.path("nodesDown").asInt(0) > 0) {
+            obstacles.add("nodes are away: bring them back, or remove them from the cluster");
+        }
+        ArrayNode warnings = check.putArray("warnings");
+        if (status.path("nodes").asInt(0) > 1) {
+            warnings.add("release 0.1.0 does not check the metadata groups: each needs three members in"
+                    + " 'coffer admin metaserver list' to answer while one restarts");
+        }
+        return check.put("ready", obstacles.isEmpty());
+    }
+
+    @Command(
+            name = "status",
+            description = "Show the cluster version and the conditions for reaching the next one.",
+            mixinStandardHelpOptions = true)
+    int status() throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            admin.print(client.get("upgrade"), TABLES);
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "finish",
+            description =
+                    "Raise the cluster version to the newest that all nodes support. A rollback is then impossible.",
+            mixinStandardHelpOptions = true)
+    int finish(
+            @Option(
+                            names = "--ignore-away",
+                            description =
+                                    "Proceed without dataservers that are down. They keep their disks, and need the new release to rejoin.")
+                    boolean ignoreAway)
+            throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            admin.print(client.post(ignoreAway ? Map.of("ignoreAway", true) : Map.of(), "upgrade", "finish"), TABLES);
+        }
+        return 0;
+    }
+}

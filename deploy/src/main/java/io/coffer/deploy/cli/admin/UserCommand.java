@@ -1,0 +1,125 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code coffer admin user}. */
+@Command(
+        name = "user",
+        description = "The users of an account.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+final class UserCommand extends Noun {
+    @Command(name = "create", description = "Create a user without any rights.", mixinStandardHelpOptions = true)
+    int create(
+            @Parameters(paramLabel = "NAME") String name,
+            @Mixin AccountOption account,
+            @Option(names = "--description", paramLabel = "D", defaultValue = "", description = "A description.")
+                    String description)
+            throws AdminFailure {
+        return send("POST", given("name", name, "description", description), account.path("users"));
+    }
+
+    @Command(name = "list", description = "List users.", mixinStandardHelpOptions = true)
+    int list(
+            @Mixin AccountOption account,
+            @Option(names = "--operators", description = "Only users with an operator role.") boolean operators)
+            throws AdminFailure {
+        return listPages(
+                flag("operators", operators),
+                List.of("name", "enabled", "operator", "hasPassword", "created"),
+                account.path("users"));
+    }
+
+    @Command(name = "show", description = "Show a user and its policies.", mixinStandardHelpOptions = true)
+    int show(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
+        return get(account.path("users", name));
+    }
+
+    @Command(
+            name = "disable",
+            description = "Disable a user's keys, sessions and password.",
+            mixinStandardHelpOptions = true)
+    int disable(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
+        return tell("POST", account.path("users", name, "disable"));
+    }
+
+    @Command(name = "enable", description = "Enable a disabled user.", mixinStandardHelpOptions = true)
+    int enable(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
+        return tell("POST", account.path("users", name, "enable"));
+    }
+
+    @Command(name = "delete", description = "Delete a user that has no keys.", mixinStandardHelpOptions = true)
+    int remove(
+            @Parameters(paramLabel = "NAME") String name,
+            @Mixin AccountOption account,
+            @Option(names = "--force", description = "Delete its keys too.") boolean force)
+            throws AdminFailure {
+        return delete(force, account.path("users", name));
+    }
+
+    @Command(
+            name = "password",
+            description = "Set a user's password, which is read from the terminal or from standard input.",
+            mixinStandardHelpOptions = true)
+    int password(
+            @Parameters(paramLabel = "NAME") String name,
+            @Mixin AccountOption account,
+            @Option(
+                            names = "--change",
+                            description = "Read the current password first, as users must to change their own.")
+                    boolean change,
+            @Option(names = "--remove", description = "Remove the password.") boolean remove)
+            throws AdminFailure {
+        if (remove) {
+            return tell("DELETE", account.path("users", name, "password"));
+        }
+        PasswordPrompt prompt = new PasswordPrompt();
+        String old = change ? prompt.read("Present password") : "";
+        return send(
+                "PUT",
+                given("password", prompt.readNew(), "oldPassword", old),
+                account.path("users", name, "password"));
+    }
+
+    @Command(name = "operator", description = "Set or remove a user's operator role.", mixinStandardHelpOptions = true)
+    int operator(
+            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "ROLE", description = "full, operations, read-only, tenant-admin or none.")
+                    String role,
+            @Mixin AccountOption account)
+            throws AdminFailure {
+        return send("PUT", Map.of("role", role), account.path("users", name, "operator"));
+    }
+
+    @Command(
+            name = "rebind",
+            description = "After the LDAP directory was reloaded, bind users to the new entries that have their names.",
+            mixinStandardHelpOptions = true)
+    int rebind(
+            @Parameters(
+                            paramLabel = "NAME",
+                            arity = "0..1",
+                            defaultValue = "",
+                            description = "A user of the directory's account.")
+                    String name,
+            @Option(names = "--all", description = "All enabled users of that account.") boolean all)
+            throws AdminFailure {
+        if (name.isEmpty() != all) {
+            throw new AdminFailure("give either NAME or --all");
+        }
+        return send("POST", all ? Map.of("all", true) : Map.of("user", name), "directory", "rebind");
+    }
+
+    @Command(
+            name = "revoke-sessions",
+            description = "Revoke all current sessions of a user.",
+            mixinStandardHelpOptions = true)
+    int revokeSessions(@Parameters(paramLabel = "NAME") String name, @Mixin AccountOption account) throws AdminFailure {
+        return tell("POST", account.path("users", name, "revoke-sessions"));
+    }
+}

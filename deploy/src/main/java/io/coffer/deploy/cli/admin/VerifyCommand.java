@@ -1,0 +1,141 @@
+package io.coffer.deploy.cli.admin;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** {@code coffer admin verify}: asks for page after page, and prints what each has found. */
+@Command(
+        name = "verify",
+        description =
+                "Check metadata and data against each other, and list the objects that are not healthy. Deletes nothing.",
+        mixinStandardHelpOptions = true,
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {
+            "0:Everything that was checked is healthy.",
+            "1:The verification could not be finished.",
+            "2:Wrong usage.",
+            "3:Some objects are degraded; all can be read.",
+            "4:Some objects are lost.",
+            "5:Some objects are inconsistent, and none is lost."
+        })
+final class VerifyCommand implements Callable<Integer> {
+    /** A verification may take days, so a page that fails is tried for about as long as a gateway needs to start again. */
+    private static final int ATTEMPTS = 30;
+
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+
+    /** The refusals that may pass. The empty code stands for no answer at all. */
+    private static final Set<String> PASSING = Set.of("", "ServiceUnavailable", "SlowDown");
+
+    /** Returns to the beginning of a terminal's line and erases it. */
+    private static final String ERASE_LINE = "\r\033[K";
+
+    @ParentCommand
+    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
+    private AdminCommand admin;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
+    private CommandSpec spec;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "BUCKET[/PREFIX]",
+            description = "The objects to verify. Default: all buckets, and all disks for orphan chunks")
+    private @Nullable String target;
+
+    @Option(names = "--quick", description = "Only check that each chunk exists, without reading it.")
+    private boolean quick;
+
+    @Override
+    public Integer call() throws AdminFailure, InterruptedException {
+        Map<String, Object> request = request();
+        VerifySummary summary = new VerifySummary(quick, target == null);
+        try (AdminClient client = admin.client()) {
+            JsonNode page = client.post(request, "verify");
+            while (show(page, summary)) {
+                request.put("after", page.path("next").asString());
+                page = insist(client, request);
+            }
+        } finally {
+            progress("");
+        }
+        if (admin.printsJson()) {
+            summary.disks().forEach(disk -> printJson("disk", disk));
+            printJson("summary", summary.toJson());
+        } else {
+            summary.disks().forEach(disk -> admin.print(VerifyText.disk(disk)));
+            admin.print(summary.toText());
+        }
+        return summary.exitCode();
+    }
+
+    private Map<String, Object> request() {
+        String[] parts = (target == null ? "" : target.replaceFirst("(?i)^s3://", "")).split("/", 2);
+        if (target != null && parts[0].isBlank()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "'" + target + "' names no bucket: give BUCKET, BUCKET/PREFIX, or nothing for everything");
+        }
+        return new HashMap<>(
+                Map.of("bucket", parts[0].strip(), "prefix", parts.length > 1 ? parts[1] : "", "quick", quick));
+    }
+
+    /** Returns whether another page follows. */
+    private boolean show(JsonNode page, VerifySummary summary) {
+        summary.add(page);
+        progress("");
+        for (JsonNode object : page.path("objects")) {
+            if (admin.printsJson()) {
+                printJson("object", object);
+            } else {
+                admin.print(VerifyText.object(object));
+            }
+        }
+        progress(summary.progress() + ", at " + page.path("at").asString(""));
+        return !page.path("next").asString("").isEmpty();
+    }
+
+    private JsonNode insist(AdminClient client, Map<String, Object> request) throws AdminFailure, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return client.post(request, "verify");
+            } catch (AdminFailure e) {
+                if (attempt == ATTEMPTS || !PASSING.contains(e.code())) {
+                    throw new AdminFailure("the verification is incomplete: " + e.getMessage(), e.code());
+                }
+                progress("trying again: " + e.getMessage());
+                Thread.sleep(PAUSE);
+            }
+        }
+    }
+
+    private void printJson(String kind, JsonNode value) {
+        admin.print(JsonMapper.shared().createObjectNode().set(kind, value).toString());
+    }
+
+    /** Replaces the line of progress, if a person is watching. It is cut so that it does not wrap. */
+    @SuppressWarnings("SystemConsoleNull") // since JDK 25 it is null again without a terminal
+    private void progress(String text) {
+        java.io.Console console = System.console();
+        if (console != null && console.isTerminal()) {
+            PrintWriter err = spec.commandLine().getErr();
+            err.print(ERASE_LINE + text.substring(0, Math.min(text.length(), 79)));
+            err.flush();
+        }
+    }
+}

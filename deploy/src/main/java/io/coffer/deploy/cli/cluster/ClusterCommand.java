@@ -1,0 +1,309 @@
+package io.coffer.deploy.cli.cluster;
+
+import io.coffer.common.backup.DamagedException;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.io.AlreadyLockedException;
+import io.coffer.common.io.DamagedFileException;
+import io.coffer.deploy.backup.RestoreOptions;
+import io.coffer.deploy.backup.RestoreSource;
+import io.coffer.deploy.cli.admin.AdminFailure;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.deploy.config.StartException;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code coffer cluster}: separate processes on this host, the same way a rack runs them. */
+@Command(
+        name = "cluster",
+        description = "Run a cluster of separate processes on this host, for trials and tests.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+public final class ClusterCommand implements Callable<Integer> {
+    private static final int DONE = 0;
+    private static final int FAILED = 1;
+    private static final int MAX_PROCESSES = 16;
+    private static final int MAX_PORT = 65_535;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before any command runs
+    private CommandSpec spec;
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            scope = ScopeType.INHERIT,
+            defaultValue = "cluster",
+            description = "The cluster's directory. Default: cluster")
+    private String dir = "cluster";
+
+    @Override
+    public Integer call() {
+        throw new ParameterException(spec.commandLine(), "Missing required command");
+    }
+
+    @Command(
+            name = "start",
+            description = "Start the cluster, creating it if necessary, and wait until it is ready.",
+            mixinStandardHelpOptions = true)
+    int start(
+            @Option(
+                            names = "--metaservers",
+                            paramLabel = "N",
+                            defaultValue = "3",
+                            description = "Their number in a new cluster. Default: 3")
+                    int metaservers,
+            @Option(
+                            names = "--dataservers",
+                            paramLabel = "N",
+                            defaultValue = "4",
+                            description = "Their number in a new cluster. Default: 4")
+                    int dataservers,
+            @Option(
+                            names = "--gateways",
+                            paramLabel = "N",
+                            defaultValue = "1",
+                            description = "Their number in a new cluster. Default: 1")
+                    int gateways,
+            @Option(
+                            names = "--s3-port",
+                            paramLabel = "PORT",
+                            defaultValue = "9000",
+                            description =
+                                    "The first gateway's S3 port; its admin API uses the next port. Default: 9000")
+                    int s3Port,
+            @Option(
+                            names = "--protection",
+                            paramLabel = "SCHEME",
+                            defaultValue = "",
+                            description =
+                                    "The scheme of a new cluster: replica-N or ec-K+M. Default: a copy on each of up to three dataservers, or ec-4+2 with eight or more")
+                    String protection) {
+        for (int count : List.of(metaservers, dataservers, gateways)) {
+            if (count < 1 || count > MAX_PROCESSES) {
+                throw new ParameterException(
+                        spec.commandLine(), "there are 1 to " + MAX_PROCESSES + " processes of each kind");
+            }
+        }
+        if (s3Port < 1 || s3Port + 2 * gateways - 1 > MAX_PORT) {
+            throw new ParameterException(spec.commandLine(), s3Port + " leaves no ports for the gateways");
+        }
+        Optional<ClusterLayout> existing;
+        try (LocalCluster cluster = LocalCluster.look(dir, "")) {
+            existing = cluster.existing();
+        } catch (IOException | StartException e) {
+            return failed(String.valueOf(e.getMessage()));
+        }
+        int disks =
+                existing.map(layout -> layout.of(Node.Role.DATASERVER).size()).orElse(dataservers);
+        ProtectionScheme scheme = scheme(protection, disks);
+        if (existing.isEmpty() && scheme.width() > dataservers) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "%s takes %d dataservers, not %d: ask for more with --dataservers, or choose a narrower scheme"
+                            .formatted(scheme, scheme.width(), dataservers));
+        }
+        String policy = scheme.toString();
+        return with(cluster -> {
+            if (existing.isEmpty()) {
+                out().println("protection: " + policy + " on " + dataservers
+                        + (dataservers == 1 ? " dataserver" : " dataservers"));
+                out().flush();
+            }
+            LocalCluster.Started started = cluster.start(
+                    new ClusterLayout.Size(metaservers, dataservers, gateways, s3Port), policy, System.getenv());
+            RootCredentials root = started.root();
+            if (root.made()) {
+                root.introduction(new File(dir, "root"), RootCredentials.firstCommand("http://127.0.0.1:" + s3Port))
+                        .forEach(out()::println);
+            }
+            print(cluster.status());
+            for (String node : started.removed()) {
+                out().println(node + " stays stopped: it was removed from the cluster");
+            }
+            for (String node : started.deleted()) {
+                out().println(node
+                        + " stays stopped: its directory is gone; replace it with 'coffer cluster add' and 'remove'");
+            }
+        });
+    }
+
+    /** The scheme that was asked for, or the one that suits so many dataservers. */
+    private ProtectionScheme scheme(String asked, int dataservers) {
+        try {
+            return asked.isBlank() ? ProtectionScheme.automatic(dataservers) : ProtectionScheme.parse(asked);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    @Command(
+            name = "status",
+            description = "Show each process's name, role, address, pid and state.",
+            mixinStandardHelpOptions = true)
+    int status(@Option(names = "--json", description = "Print JSON.") boolean json) {
+        return with(LocalCluster::look, cluster -> {
+            if (json) {
+                out().println(document(cluster.status()));
+            } else {
+                print(cluster.status());
+            }
+        });
+    }
+
+    @Command(name = "stop", description = "Stop every process gracefully.", mixinStandardHelpOptions = true)
+    int stop() {
+        return with(LocalCluster::stop);
+    }
+
+    @Command(name = "kill", description = "Kill a process, as a crash would.", mixinStandardHelpOptions = true)
+    int kill(@Parameters(paramLabel = "NODE") String node) {
+        return with(cluster -> cluster.kill(node));
+    }
+
+    @Command(
+            name = "restart",
+            description = "Restart or start a process, and wait until it is ready.",
+            mixinStandardHelpOptions = true)
+    int restart(@Parameters(paramLabel = "NODE") String node) {
+        return with(cluster -> cluster.restart(node, System.getenv()));
+    }
+
+    @Command(
+            name = "add",
+            description = "Add a process to the running cluster, and wait until it is ready.",
+            mixinStandardHelpOptions = true)
+    int add(@Parameters(paramLabel = "ROLE", description = "metaserver, dataserver or gateway.") Node.Role role) {
+        return with(cluster -> {
+            ClusterNode added = cluster.add(role, System.getenv());
+            print(cluster.status().stream()
+                    .filter(line -> line.node().equals(added))
+                    .toList());
+        });
+    }
+
+    @Command(
+            name = "remove",
+            description = "Move a process's data to others, and remove it from the cluster permanently.",
+            mixinStandardHelpOptions = true)
+    int remove(@Parameters(paramLabel = "NODE") String node) {
+        return with(cluster -> {
+            boolean hasFiles = cluster.remove(node, System.getenv());
+            out().println(node + " was removed"
+                    + (hasFiles ? "; its files stay in " + new File(dir, node) + " until you delete them" : ""));
+        });
+    }
+
+    @Command(
+            name = "restore",
+            description = "Restore lost metadata from a backup, and start the cluster.",
+            mixinStandardHelpOptions = true)
+    int restore(@Mixin RestoreOptions from) {
+        return with(cluster -> {
+            try (RestoreSource backup = from.open(out())) {
+                cluster.restore(backup, System.getenv());
+            } catch (DamagedFileException | DamagedException e) {
+                throw RestoreOptions.refusalOfDamaged(e);
+            }
+            print(cluster.status());
+        });
+    }
+
+    @FunctionalInterface
+    private interface Action {
+        void run(LocalCluster cluster) throws IOException, StartException, InterruptedException, AdminFailure;
+    }
+
+    @FunctionalInterface
+    private interface Opening {
+        LocalCluster open(String dir, String launcher) throws IOException;
+    }
+
+    private int with(Action action) {
+        return with(LocalCluster::open, action);
+    }
+
+    private int with(Opening opening, Action action) {
+        try (LocalCluster cluster = opening.open(dir, launcher())) {
+            action.run(cluster);
+            out().flush();
+            return DONE;
+        } catch (AlreadyLockedException e) {
+            return failed("another command works on the cluster in " + dir);
+        } catch (IOException | StartException | AdminFailure e) {
+            return failed(String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return failed("interrupted");
+        }
+    }
+
+    private int failed(String why) {
+        out().flush();
+        spec.commandLine().getErr().println("coffer: " + why);
+        return FAILED;
+    }
+
+    /** The script that runs this program names itself; it runs the processes too. */
+    private static String launcher() throws StartException {
+        String launcher = System.getProperty("coffer.launcher", "");
+        if (launcher.isEmpty()) {
+            throw new StartException("coffer cluster is run by the program coffer only");
+        }
+        return launcher;
+    }
+
+    private PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
+
+    private void print(List<LocalCluster.Line> lines) {
+        for (LocalCluster.Line line : lines) {
+            ClusterNode node = line.node();
+            out().printf(
+                            "%-14s %-10s %-21s %-8s %s%n",
+                            node.name(),
+                            node.command(),
+                            node.address(),
+                            line.pid().map(String::valueOf).orElse("-"),
+                            state(line));
+        }
+    }
+
+    private static String state(LocalCluster.Line line) {
+        return line.state().name().toLowerCase(Locale.ROOT);
+    }
+
+    private static ArrayNode document(List<LocalCluster.Line> lines) {
+        ArrayNode document = JsonMapper.shared().createArrayNode();
+        for (LocalCluster.Line line : lines) {
+            ObjectNode item = document.addObject();
+            item.put("name", line.node().name());
+            item.put("role", line.node().command());
+            item.put("address", line.node().address());
+            if (line.pid().isPresent()) {
+                item.put("pid", line.pid().get());
+            } else {
+                item.putNull("pid");
+            }
+            item.put("state", state(line));
+        }
+        return document;
+    }
+}

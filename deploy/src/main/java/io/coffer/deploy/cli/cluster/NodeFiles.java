@@ -1,0 +1,179 @@
+package io.coffer.deploy.cli.cluster;
+
+import io.coffer.common.cluster.Node;
+import io.coffer.common.config.ConfigException;
+import io.coffer.common.config.ConfigLoader;
+import io.coffer.common.config.ConfigSource;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.deploy.config.MetaserverConfig;
+import io.coffer.deploy.config.StartException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The configuration files of a cluster's processes. What an operator adds to one stays: they are written once. */
+final class NodeFiles {
+    static final String CONFIG = "config.yaml";
+    static final String TOKEN = "token";
+
+    private static final String FOUNDS = "initialize: true\n";
+    private static final int MAX_CONFIG_BYTES = 1 << 20;
+
+    private final FileSystem directory;
+    private final String path;
+    private final ClusterLayout layout;
+
+    /** @param path where {@code directory} is on this host */
+    NodeFiles(FileSystem directory, String path, ClusterLayout layout) {
+        this.directory = directory;
+        this.path = path;
+        this.layout = layout;
+    }
+
+    boolean exist(ClusterNode node) throws IOException {
+        return directory.exists(node.name() + "/" + CONFIG);
+    }
+
+    String config(ClusterNode node) {
+        return path + "/" + node.name() + "/" + CONFIG;
+    }
+
+    /** @param token with which it joins; empty for the metaserver that founds the cluster */
+    void write(ClusterNode node, String token, String protection) throws IOException {
+        directory.createDirectories(node.name());
+        if (!token.isEmpty()) {
+            put(node, TOKEN, token + "\n");
+        }
+        // The last one: where it is, the others are.
+        put(node, CONFIG, text(node, token.isEmpty(), protection));
+    }
+
+    /** Gives a node that has a configuration a new token. One that founded the cluster joins like any other from now on. */
+    void invite(ClusterNode node, String token) throws IOException {
+        put(node, TOKEN, token + "\n");
+        String text = read(node);
+        if (text.contains(FOUNDS)) {
+            put(node, CONFIG, text.replace(FOUNDS, "").replace("node:\n", "node:\n" + tokenLine(node)));
+        }
+    }
+
+    private String tokenLine(ClusterNode node) {
+        return "  token-file: \"" + path + "/" + node.name() + "/" + TOKEN + "\"\n";
+    }
+
+    private String read(ClusterNode node) throws IOException {
+        return new String(directory.readSmall(node.name() + "/" + CONFIG, MAX_CONFIG_BYTES), StandardCharsets.UTF_8);
+    }
+
+    MetaserverConfig metaserver(ClusterNode node) throws StartException {
+        try {
+            return ConfigLoader.load(MetaserverConfig.class, ConfigSource.ofFile(config(node), Map.of(), Set.of()));
+        } catch (ConfigException | IllegalArgumentException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Those of the nodes that have an identity in the cluster. */
+    List<ClusterNode> joined(List<ClusterNode> nodes) throws IOException, StartException {
+        List<ClusterNode> joined = new ArrayList<>();
+        for (ClusterNode node : nodes) {
+            if (exist(node) && keys(node).exists(NodeIdentity.FILE)) {
+                joined.add(node);
+            }
+        }
+        return joined;
+    }
+
+    /**
+     * The dataservers whose directories were deleted. While a cluster is founded, all configurations are written before a second node joins, so one
+     * that is missing afterwards was there once.
+     */
+    List<ClusterNode> deleted() throws IOException, StartException {
+        List<ClusterNode> deleted = new ArrayList<>();
+        for (ClusterNode node : layout.of(Node.Role.DATASERVER)) {
+            if (!exist(node)) {
+                deleted.add(node);
+            }
+        }
+        return deleted.isEmpty() || joined(layout.nodes()).size() > 1 ? deleted : List.of();
+    }
+
+    Optional<NodeIdentity> identity(ClusterNode node) throws IOException, StartException {
+        return NodeIdentity.load(keys(node));
+    }
+
+    /** For a metaserver that a restore has removed from the cluster. */
+    void forgetIdentity(ClusterNode node) throws IOException, StartException {
+        keys(node).deleteRecursively(NodeIdentity.FILE);
+    }
+
+    /** An operator may have given a metaserver another directory. */
+    private FileSystem keys(ClusterNode node) throws IOException, StartException {
+        return node.role() == Node.Role.METASERVER
+                ? metaserver(node).node().keys()
+                : directory.subdirectory(node.name() + "/data/keys");
+    }
+
+    /** The line with those that the processes ask first. */
+    private static String metaservers(ClusterLayout layout) {
+        return layout.of(Node.Role.METASERVER).stream()
+                .map(metaserver -> "\"" + metaserver.address() + "\"")
+                .collect(Collectors.joining(", ", "  metaservers: [", "]\n"));
+    }
+
+    /** After a metaserver came or went: names those of today to all, for their next starts, but where an operator has written others. */
+    void renewMetaservers(ClusterLayout before) throws IOException {
+        for (ClusterNode node : layout.nodes()) {
+            if (!exist(node)) {
+                continue;
+            }
+            String text = read(node);
+            String renewed = text.replace(metaservers(before), metaservers(layout));
+            if (!renewed.equals(text)) {
+                put(node, CONFIG, renewed);
+            }
+        }
+    }
+
+    private void put(ClusterNode node, String file, String content) throws IOException {
+        directory.replace(node.name() + "/" + file, content.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private String text(ClusterNode node, boolean founds, String protection) {
+        String own = path + "/" + node.name();
+        StringBuilder text = new StringBuilder();
+        text.append("node:\n");
+        text.append("  name: ").append(node.name()).append('\n');
+        // On one host, each process stands for a host of its own.
+        text.append("  location: site/rack/").append(node.name()).append('\n');
+        text.append("  directory: \"").append(own).append("/data\"\n");
+        text.append(metaservers(layout));
+        if (!founds) {
+            text.append(tokenLine(node));
+        }
+        text.append("admin:\n  address: ").append(node.adminAddress()).append('\n');
+        switch (node.role()) {
+            case METASERVER -> {
+                text.append("rpc:\n  address: ").append(node.address()).append('\n');
+                text.append("raft:\n  address: ").append(node.peerAddress()).append('\n');
+                if (founds) {
+                    text.append(FOUNDS);
+                    text.append("founding:\n  protection: ").append(protection).append('\n');
+                }
+            }
+            case DATASERVER -> {
+                text.append("disks: [\"").append(own).append("/disk-1\"]\n");
+                text.append("chunks:\n  address: ").append(node.address()).append('\n');
+            }
+            case GATEWAY ->
+                text.append("s3:\n  address: ").append(node.address()).append("\nshutdown:\n  drain: 1s\n");
+        }
+        return text.toString();
+    }
+}

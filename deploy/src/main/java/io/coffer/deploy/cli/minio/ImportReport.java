@@ -1,0 +1,52 @@
+package io.coffer.deploy.cli.minio;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What an import has taken, and what it has left out or changed, with the reason. It never holds a secret. Used by one thread. */
+public final class ImportReport {
+    /** @param kind such as "user" or "policy" */
+    public record Remark(String kind, String name, String reason) {}
+
+    private final Map<String, Integer> taken = new LinkedHashMap<>();
+    private final List<Remark> notTaken = new ArrayList<>();
+    private final List<Remark> changed = new ArrayList<>();
+
+    /** How many things of each kind are now in the store. */
+    public Map<String, Integer> taken() {
+        return taken;
+    }
+
+    public List<Remark> notTaken() {
+        return notTaken;
+    }
+
+    /** The items that were imported in another form, or that allow less here. */
+    public List<Remark> changed() {
+        return changed;
+    }
+
+    void took(String kind) {
+        taken.merge(kind, 1, Integer::sum);
+    }
+
+    void left(String kind, String name, String reason) {
+        notTaken.add(new Remark(kind, name, reason));
+    }
+
+    void changed(String kind, String name, String how) {
+        changed.add(new Remark(kind, name, how));
+    }
+
+    /** Notes the store's answer to one thing, and returns whether it was taken. */
+    boolean note(String kind, String name, StoreClient.Answer answer) {
+        if (answer.isOk()) {
+            took(kind);
+        } else {
+            left(kind, name, answer.reason());
+        }
+        return answer.isOk();
+    }
+}

@@ -1,0 +1,106 @@
+package io.coffer.deploy.cli.minio;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+
+/** Imports the lifecycle rules of one bucket. A rule that the store refuses does not cost the other rules. */
+final class LifecycleImport {
+    private static final String FILTER = "Filter";
+
+    /** Leaving one of these out of a rule never deletes more than MinIO would have. */
+    private static final List<String> NOT_OFFERED =
+            List.of("Transition", "NoncurrentVersionTransition", "DelMarkerExpiration", "AllVersionsExpiration");
+
+    private static final List<String> ACTIONS =
+            List.of("Expiration", "NoncurrentVersionExpiration", "AbortIncompleteMultipartUpload");
+
+    private final StoreClient store;
+    private final ImportReport report;
+    private final String bucket;
+    private final String name;
+
+    /** @param name of the file in the report */
+    LifecycleImport(StoreClient store, ImportReport report, String bucket, String name) {
+        this.store = store;
+        this.report = report;
+        this.bucket = bucket;
+        this.name = name;
+    }
+
+    void run(Element document) throws IOException {
+        List<Element> rules = new ArrayList<>();
+        for (Element rule : XmlDocuments.all(document, "Rule")) {
+            if (keepExpiry(rule)) {
+                normaliseFilter(rule);
+                rules.add(rule);
+            }
+        }
+        if (rules.isEmpty()) {
+            return;
+        }
+        if (put(document, rules).isOk()) {
+            report.took(BucketImport.SETTING);
+            return;
+        }
+        // Each attempt stores only rules of the export, so an import that breaks off here deletes nothing wrongly.
+        List<Element> accepted = new ArrayList<>();
+        for (Element rule : rules) {
+            StoreClient.Answer answer = put(document, List.of(rule));
+            if (answer.isOk()) {
+                accepted.add(rule);
+            } else {
+                report.left(
+                        BucketImport.SETTING, name, "Rule " + XmlDocuments.text(rule, "ID") + ": " + answer.reason());
+            }
+        }
+        if (!accepted.isEmpty()) {
+            report.note(BucketImport.SETTING, name, put(document, accepted));
+        }
+    }
+
+    private StoreClient.Answer put(Element document, List<Element> rules) throws IOException {
+        Element some = (Element) document.cloneNode(false);
+        rules.forEach(rule -> some.appendChild(rule.cloneNode(true)));
+        return store.bucket("PUT", bucket, "lifecycle", XmlDocuments.write(some));
+    }
+
+    /** Removes the actions that are empty or not offered, and returns whether one is left. */
+    private boolean keepExpiry(Element rule) {
+        for (String action : NOT_OFFERED) {
+            if (XmlDocuments.remove(rule, action)) {
+                report.left(
+                        BucketImport.SETTING,
+                        name,
+                        action + " of rule " + XmlDocuments.text(rule, "ID") + " is not offered.");
+            }
+        }
+        ACTIONS.stream()
+                .filter(action -> XmlDocuments.text(rule, action).isBlank())
+                .forEach(action -> XmlDocuments.remove(rule, action));
+        return ACTIONS.stream()
+                .anyMatch(action -> !XmlDocuments.all(rule, action).isEmpty());
+    }
+
+    /** Gives the rule a filter. MinIO also takes rules with a bare prefix or without any scope, and mixes them with the others. */
+    private static void normaliseFilter(Element rule) {
+        Node filter = XmlDocuments.all(rule, FILTER).stream()
+                .<Node>map(found -> found)
+                .findFirst()
+                .orElseGet(() -> rule.appendChild(rule.getOwnerDocument().createElement(FILTER)));
+        List<Element> prefixes = XmlDocuments.all(rule, "Prefix");
+        for (Element prefix : prefixes) {
+            if (rule.isSameNode(prefix.getParentNode())) {
+                rule.removeChild(prefix);
+                if (!prefix.getTextContent().isEmpty()) {
+                    if (filter.getTextContent().isEmpty()) {
+                        filter.setTextContent("");
+                    }
+                    filter.appendChild(prefix);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.coffer.deploy.cli.minio;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/** Imports exports of MinIO into the account of a key. Every step may be repeated, so an import that broke off is simply run again. */
+public final class MinioImport {
+    /**
+     * Where the import goes.
+     *
+     * @param accessKey a key with all rights of the account
+     * @param trust whom to trust with HTTPS; empty for those that the JDK trusts
+     */
+    public record Target(URI s3, String region, String accessKey, String secretKey, Optional<SSLContext> trust) {
+        @Override
+        public String toString() {
+            return s3.toString();
+        }
+    }
+
+    private MinioImport() {}
+
+    /**
+     * @param minioRoot the name of MinIO's root user, whose service accounts become keys of the account itself; empty to leave them out
+     * @param report is filled on the way, so that it also tells how far an import came that broke off
+     * @throws IOException if the store cannot be reached or fails
+     */
+    public static void run(List<MinioExport> exports, Target target, String minioRoot, ImportReport report)
+            throws IOException {
+        try (StoreClient store = new StoreClient(target)) {
+            for (MinioExport export : exports) {
+                export.unknown().forEach(name -> report.left("file", name, "It is not known what this file means."));
+                new BucketImport(store, report).run(export);
+                new IdentityImport(store, export, minioRoot, report).run();
+            }
+        }
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * Imports the users, keys, policies and bucket settings that MinIO exports, as a client of the S3 address.
+ *
+ * <p>May use: Jackson.
+ */
+@NullMarked
+package io.coffer.deploy.cli.minio;
+
+import org.jspecify.annotations.NullMarked;

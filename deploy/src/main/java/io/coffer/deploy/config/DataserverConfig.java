@@ -1,0 +1,56 @@
+package io.coffer.deploy.config;
+
+import io.coffer.common.config.HostPort;
+import io.coffer.common.unit.DataSize;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The configuration of {@code coffer dataserver}. docs/reference/configuration.md is generated from the parameter comments of this record and its
+ * sections.
+ *
+ * @param disks one directory for each disk
+ * @param chunks the listener for chunk requests from all other nodes
+ * @param scrubPeriod the period in which every stored byte is read and checked once
+ * @param crossCheckPeriod the period in which the chunk lists of each volume's members are compared once
+ */
+public record DataserverConfig(
+        NodeConfig node,
+        List<String> disks,
+        Listen chunks,
+        ServerConfig.Admin admin,
+        Duration scrubPeriod,
+        Duration crossCheckPeriod,
+        Repair repair,
+        ServerConfig.Tracing tracing) {
+    public DataserverConfig() {
+        this(
+                new NodeConfig(),
+                List.of("disk"),
+                new Listen(new HostPort("127.0.0.1", 9200), ""),
+                new ServerConfig.Admin(new HostPort("127.0.0.1", 9202)),
+                Duration.ofDays(14),
+                Duration.ofDays(7),
+                new Repair(),
+                new ServerConfig.Tracing());
+    }
+
+    public DataserverConfig {
+        disks = List.copyOf(disks);
+        if (disks.isEmpty()) {
+            throw new IllegalArgumentException("disks must name at least one directory");
+        }
+    }
+
+    /**
+     * The resources that repair may use.
+     *
+     * @param bandwidth the bytes per second that repair may read for this node while clients are active. Rebuilding one byte of {@code ec-4+2} reads four.
+     *     There is no limit while a volume's nodes are idle, or while the volume tolerates no further failure
+     */
+    public record Repair(DataSize bandwidth) {
+        public Repair() {
+            this(DataSize.parse("100 MiB"));
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.coffer.deploy.config;
+
+import io.coffer.common.config.KeysOf;
+import io.coffer.common.unit.DataSize;
+import io.coffer.gateway.access.federation.FederationSettings;
+import io.coffer.gateway.core.host.HostNames;
+import io.coffer.gateway.core.switches.Layer;
+import io.coffer.gateway.core.switches.SwitchKeys;
+import io.coffer.gateway.core.switches.Switches;
+import java.time.Duration;
+
+/**
+ * The configuration of {@code coffer gateway}. docs/reference/configuration.md is generated from the parameter comments of this record and its sections.
+ *
+ * @param advertise the gateway's host in the cluster map, without a port. Empty means the host of {@code s3.address}, or the machine's name if all
+ *     interfaces are bound
+ * @param readFiles whether chunks of dataservers on the same host are read directly from their files where possible
+ * @param inlineLimit the size up to which objects are stored in the metadata; at most 128 KiB
+ */
+public record GatewayConfig(
+        NodeConfig node,
+        ServerConfig.S3 s3,
+        String advertise,
+        ServerConfig.Admin admin,
+        ServerConfig.Tls tls,
+        boolean readFiles,
+        DataSize inlineLimit,
+        ServerConfig.Metadata metadata,
+        ServerConfig.Memory memory,
+        CacheConfig cache,
+        ServerConfig.Encryption encryption,
+        ServerConfig.Tracing tracing,
+        Shutdown shutdown,
+        AuditConfig audit,
+        OutboundConfig outbound,
+        @KeysOf(SwitchKeys.class) Layer switches,
+        FederationSettings federation) {
+    public GatewayConfig() {
+        this(
+                new NodeConfig(),
+                new ServerConfig.S3(),
+                "",
+                new ServerConfig.Admin(),
+                new ServerConfig.Tls(),
+                true,
+                DataSize.parse("8 KiB"),
+                new ServerConfig.Metadata(),
+                new ServerConfig.Memory(),
+                new CacheConfig(),
+                new ServerConfig.Encryption(),
+                new ServerConfig.Tracing(),
+                new Shutdown(),
+                new AuditConfig(),
+                new OutboundConfig(),
+                Layer.EMPTY,
+                new FederationSettings());
+    }
+
+    public GatewayConfig {
+        HostNames.of(Switches.of(switches), s3.domains());
+        if (inlineLimit.compareTo(ServerConfig.Storage.MAX_INLINE_LIMIT) > 0) {
+            throw new IllegalArgumentException("inline-limit must be at most " + ServerConfig.Storage.MAX_INLINE_LIMIT);
+        }
+    }
+
+    /**
+     * The graceful shutdown.
+     *
+     * @param drain how long the gateway keeps serving after SIGTERM while {@code /readyz} returns 503. Make it longer than a load balancer takes to notice
+     */
+    public record Shutdown(Duration drain) {
+        public Shutdown() {
+            this(Duration.ofSeconds(3));
+        }
+    }
+}

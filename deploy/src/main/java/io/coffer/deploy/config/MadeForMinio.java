@@ -1,0 +1,83 @@
+package io.coffer.deploy.config;
+
+import io.coffer.common.config.HostPort;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** How containers and scripts that were made for MinIO write what {@code coffer server} needs. */
+public final class MadeForMinio {
+    private static final Logger LOG = LoggerFactory.getLogger(MadeForMinio.class);
+    private static final String ORIGINS = "MINIO_API_CORS_ALLOW_ORIGIN";
+    private static final String ALL_INTERFACES = "0.0.0.0";
+    private static final String OWN_ADDRESS = "COFFER_S3_ADDRESS";
+
+    /** {@code /data{1...4}}: MinIO counts these itself, as no shell does. */
+    private static final Pattern RANGE = Pattern.compile("(.*?)\\{([0-9]{1,4})\\.\\.\\.([0-9]{1,4})\\}(.*)");
+
+    private MadeForMinio() {}
+
+    /**
+     * Whether the root account's key pair is given as to MinIO, and the environment doesn't say where S3 is to be served. A store that has a pair
+     * of its own wasn't made in MinIO's place, and stays where it was served.
+     */
+    public static boolean isIn(Map<String, String> environment, List<String> directories) {
+        return RootCredentials.areOfMinio(environment)
+                && !environment.containsKey(OWN_ADDRESS)
+                && directories.stream().noneMatch(RootCredentials::areKeptIn);
+    }
+
+    /** The environment with MinIO's variable for CORS under Coffer's name, unless that is set too. MinIO takes any text there, so none stops the start. */
+    public static Map<String, String> translated(Map<String, String> environment) {
+        Map<String, String> all = new HashMap<>(environment);
+        List<String> origins = new ArrayList<>();
+        for (String item : environment.getOrDefault(ORIGINS, "").split(",", -1)) {
+            if (ServerConfig.S3.isOrigin(item.strip())) {
+                origins.add(item);
+            } else if (!item.isBlank()) {
+                LOG.warn(
+                        "{} has '{}', which is ignored: it is no origin such as https://app.example.com",
+                        ORIGINS,
+                        item);
+            }
+        }
+        if (!origins.isEmpty()) {
+            all.putIfAbsent("COFFER_S3_CORS_ORIGINS", String.join(",", origins));
+        }
+        return all;
+    }
+
+    /** The same port on all interfaces, where MinIO listens. */
+    public static HostPort everywhere(HostPort address) {
+        return new HostPort(ALL_INTERFACES, address.port());
+    }
+
+    /** {@code HOST:PORT}; without a host, all interfaces. */
+    public static HostPort address(String text) {
+        return HostPort.parse(text.startsWith(":") ? ALL_INTERFACES + text : text);
+    }
+
+    /** The directories that the arguments name; in a range, each. */
+    public static List<String> directories(List<String> arguments) {
+        List<String> all = new ArrayList<>();
+        for (String argument : arguments) {
+            Matcher range = RANGE.matcher(argument);
+            if (!range.matches()) {
+                all.add(argument);
+                continue;
+            }
+            int width = range.group(2).startsWith("0") ? range.group(2).length() : 1;
+            for (int i = Integer.parseInt(range.group(2)); i <= Integer.parseInt(range.group(3)); i++) {
+                String number = Integer.toString(i);
+                String padded = "0".repeat(Math.max(0, width - number.length())) + number;
+                all.addAll(directories(List.of(range.group(1) + padded + range.group(4))));
+            }
+        }
+        return all;
+    }
+}

@@ -1,0 +1,117 @@
+package io.coffer.deploy.config;
+
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.config.HostPort;
+import io.coffer.common.config.KeysOf;
+import io.coffer.common.unit.DataSize;
+import io.coffer.gateway.core.switches.Layer;
+import io.coffer.gateway.core.switches.SwitchKeys;
+import io.coffer.metaserver.background.BackupRetention;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The configuration of {@code coffer metaserver}. docs/reference/configuration.md is generated from the parameter comments of this record and its
+ * sections.
+ *
+ * @param initialize whether this metaserver founds the cluster if it belongs to none yet. Set it on exactly one
+ * @param rpc the listener for calls from all other nodes
+ * @param raft the listener for Raft traffic between metaservers
+ * @param scrubPeriod the period in which all metadata are read and checked once
+ */
+public record MetaserverConfig(
+        NodeConfig node,
+        boolean initialize,
+        Listen rpc,
+        Listen raft,
+        ServerConfig.Admin admin,
+        Founding founding,
+        Liveness liveness,
+        Memory memory,
+        Duration scrubPeriod,
+        ServerConfig.Tracing tracing,
+        ServerConfig.Lifecycle lifecycle,
+        BackupRetention backup,
+        ServerConfig.Recovery recovery,
+        AuditConfig audit,
+        OutboundConfig outbound,
+        @KeysOf(SwitchKeys.class) Layer switches) {
+    public MetaserverConfig() {
+        this(
+                new NodeConfig(),
+                false,
+                new Listen(new HostPort("127.0.0.1", 9100), ""),
+                new Listen(new HostPort("127.0.0.1", 9101), ""),
+                new ServerConfig.Admin(new HostPort("127.0.0.1", 9102)),
+                new Founding(),
+                new Liveness(),
+                new Memory(),
+                new ServerConfig.Storage().scrubPeriod(),
+                new ServerConfig.Tracing(),
+                new ServerConfig.Lifecycle(),
+                new BackupRetention(),
+                new ServerConfig.Recovery(),
+                new AuditConfig(),
+                new OutboundConfig(),
+                Layer.EMPTY);
+    }
+
+    /** The hosts at which others reach it, which its certificate names. */
+    public List<String> hosts() throws UnknownHostException {
+        return Stream.of(rpc.reachedAt().host(), raft.reachedAt().host())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * The settings with which a cluster is founded. They have no effect afterwards.
+     *
+     * @param protection the scheme of buckets without a protection policy. It is read only when the cluster is founded. See docs/concepts/protection.md
+     * @param bucketGroups the number of Raft groups that share the buckets, 1 to 64. It is read only when the cluster is founded
+     */
+    public record Founding(String protection, int bucketGroups) {
+        private static final int MAX_BUCKET_GROUPS = 64;
+
+        public Founding() {
+            this("replica-3", 3);
+        }
+
+        public Founding {
+            protection = ProtectionScheme.parse(protection).toString();
+            if (bucketGroups < 1 || bucketGroups > MAX_BUCKET_GROUPS) {
+                throw new IllegalArgumentException("bucket-groups must be 1 to " + MAX_BUCKET_GROUPS);
+            }
+        }
+    }
+
+    /**
+     * The detection of failed nodes.
+     *
+     * @param lostAfter how long a node may be silent before its data are rebuilt elsewhere; at least {@code 10s}
+     */
+    public record Liveness(Duration lostAfter) {
+        public Liveness() {
+            this(Duration.ofMinutes(5));
+        }
+
+        public Liveness {
+            if (lostAfter.compareTo(Duration.ofSeconds(10)) < 0) {
+                throw new IllegalArgumentException("lost-after must be at least 10s");
+            }
+        }
+    }
+
+    /**
+     * Memory outside the heap.
+     *
+     * @param cache memory outside the heap for metadata blocks and the bodies of small objects
+     * @param writeBuffer the part of {@code memory.cache} for rows that are not yet flushed to table files
+     */
+    public record Memory(DataSize cache, DataSize writeBuffer) {
+        public Memory() {
+            this(DataSize.parse("96 MiB"), DataSize.parse("48 MiB"));
+        }
+    }
+}

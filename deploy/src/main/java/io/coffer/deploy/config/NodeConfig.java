@@ -1,0 +1,58 @@
+package io.coffer.deploy.config;
+
+import io.coffer.common.config.HostPort;
+import io.coffer.common.io.DirectoryNames;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.RealFileSystem;
+import java.io.IOException;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A node's identity, and the way to its cluster.
+ *
+ * @param name the node's name, which is unique in the cluster: 1 to 63 letters, digits, dots and hyphens
+ * @param location the node's failure domains, which all processes of a host share. Copies are spread over the widest level that has enough domains
+ * @param directory the directory for the node's certificate and keys, and for a metaserver's metadata
+ * @param metaservers the addresses of some of the cluster's metaservers
+ * @param token the one-time token with which the node joins at its first start. See docs/deploy/join.md
+ * @param tokenFile a file with the token, instead of {@code token}
+ */
+public record NodeConfig(
+        String name, String location, String directory, List<HostPort> metaservers, String token, String tokenFile) {
+    /** What fits into host names, labels of metrics and file names. */
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,62}");
+
+    private static final Pattern LOCATION = Pattern.compile("[A-Za-z0-9._-]{1,63}(/[A-Za-z0-9._-]{1,63}){2}");
+
+    public NodeConfig() {
+        this("node", "site/rack/host", "data", List.of(new HostPort("127.0.0.1", 9100)), "", "");
+    }
+
+    public NodeConfig {
+        metaservers = List.copyOf(metaservers);
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException("name must have 1 to 63 letters, digits, '.' or '-': '" + name + "'");
+        }
+        if (!LOCATION.matcher(location).matches()) {
+            throw new IllegalArgumentException("location must be site/rack/host: '" + location + "'");
+        }
+        if (metaservers.isEmpty()) {
+            throw new IllegalArgumentException("metaservers must name one");
+        }
+        if (!token.isEmpty() && !tokenFile.isEmpty()) {
+            throw new IllegalArgumentException("give token or token-file, not both");
+        }
+    }
+
+    /** The process' directory, whether it exists or not. */
+    public FileSystem files() throws IOException {
+        return RealFileSystem.at("/")
+                .subdirectory(DirectoryNames.canonical(directory).substring(1));
+    }
+
+    /** Where its identity and keys are. */
+    public FileSystem keys() throws IOException {
+        return files().subdirectory(RootCredentials.KEYS);
+    }
+}

@@ -1,0 +1,31 @@
+package io.coffer.deploy.config;
+
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.cluster.ClusterIdReply;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The release of this program, and the note that its cluster is still at the version of an earlier one. */
+public final class ProgramVersion {
+    private static final Logger LOG = LoggerFactory.getLogger(ProgramVersion.class);
+
+    private ProgramVersion() {}
+
+    /** The version in the jar's manifest, such as {@code 0.3.0}. */
+    public static String text() {
+        String version = ProgramVersion.class.getPackage().getImplementationVersion();
+        return version == null ? "development" : version;
+    }
+
+    /** Logs the note when the system group answers. The start does not wait for that. */
+    public static void logUnfinishedUpgrade(MetadataClient metadata) {
+        var _ = metadata.query(GroupId.SYSTEM, new ClusterQuery.GetClusterId())
+                .thenAccept(ProgramVersion::logUnfinishedUpgrade);
+    }
+
+    public static void logUnfinishedUpgrade(ClusterIdReply cluster) {
+        cluster.unfinishedUpgrade().ifPresent(note -> LOG.info("this is release {}; {}", text(), note));
+    }
+}

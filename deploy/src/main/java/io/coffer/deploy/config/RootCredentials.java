@@ -1,0 +1,256 @@
+package io.coffer.deploy.config;
+
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.text.SavedText;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The key pair of the root account: from the environment, or made at the first start and kept where only the owner reads.
+ *
+ * @param made whether it was made just now, to be printed this once
+ */
+public record RootCredentials(String accessKey, String secretKey, boolean made) {
+    public static final String ACCESS_VARIABLE = "COFFER_ROOT_ACCESS_KEY";
+    public static final String SECRET_VARIABLE = "COFFER_ROOT_SECRET_KEY";
+
+    public static final String MINIO_ACCESS_VARIABLE = "MINIO_ROOT_USER";
+    public static final String MINIO_SECRET_VARIABLE = "MINIO_ROOT_PASSWORD";
+
+    /** The subdirectory in which a process keeps its keys. */
+    public static final String KEYS = "keys";
+
+    public static final String FILE = "root";
+
+    /** Where MinIO has them; taken where ours aren't set, so that what was made for MinIO starts as it is. */
+    private static final Variables OF_MINIO = new Variables(MINIO_ACCESS_VARIABLE, MINIO_SECRET_VARIABLE);
+
+    private static final Variables OWN = new Variables(ACCESS_VARIABLE, SECRET_VARIABLE);
+
+    private static final Logger LOG = LoggerFactory.getLogger(RootCredentials.class);
+    private static final int MAX_FILE_BYTES = 4096;
+    private static final int ACCESS_LENGTH = 20;
+    private static final int SECRET_LENGTH = 40;
+    private static final String UPPER = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+    private static final String ANY = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+    private static final Pattern FORM = Pattern.compile("access-key: (\\S+)\\s+secret-key: (\\S+)\\s*");
+
+    /** What an access key may be, so that it fits into every place a signature puts it. */
+    private static final Pattern ACCESS_FORM = Pattern.compile("[A-Za-z0-9_.@+-]{3,128}");
+
+    private static final int MIN_SECRET_LENGTH = 8;
+
+    /** The names of the two variables that have a pair. */
+    private record Variables(String access, String secret) {
+        boolean areIn(Map<String, String> environment) {
+            return SecretVariable.isIn(environment, access) || SecretVariable.isIn(environment, secret);
+        }
+    }
+
+    /** Whether the pair is where MinIO has it. */
+    static boolean areOfMinio(Map<String, String> environment) {
+        return !OWN.areIn(environment) && OF_MINIO.areIn(environment);
+    }
+
+    /**
+     * The pair to use. One that is kept stays in use where only MinIO's variables are set: they may be there for a MinIO beside this store.
+     *
+     * @param keys the directory of keys
+     * @throws StartException if only one of the variables is set, one is unusable, or the file is damaged
+     */
+    public static RootCredentials find(Map<String, String> environment, FileSystem keys, SecureRandom random)
+            throws StartException {
+        return find(environment, keys, Optional.empty(), random);
+    }
+
+    /** The same for a store whose metadata may have a pair, which then stays instead of a new one. */
+    public static RootCredentials find(
+            Map<String, String> environment, FileSystem keys, Optional<RootCredentials> current, SecureRandom random)
+            throws StartException {
+        Optional<RootCredentials> own = own(environment);
+        if (own.isPresent()) {
+            return own.get();
+        }
+        try {
+            Optional<RootCredentials> kept = read(keys);
+            if (kept.isPresent()) {
+                if (areOfMinio(environment)) {
+                    LOG.info(
+                            "the root account keeps its key pair in keys/{}: {} is only used by stores without one",
+                            FILE,
+                            OF_MINIO.access);
+                }
+                return kept.get();
+            }
+            Optional<RootCredentials> given = given(environment);
+            if (given.isPresent()) {
+                return given.get();
+            }
+            if (current.isPresent()) {
+                LOG.info("{} is not set: the root account keeps its key {}", ACCESS_VARIABLE, current.get().accessKey);
+                return current.get();
+            }
+            return make(keys, random);
+        } catch (IOException e) {
+            throw new StartException("can't keep the root credentials: " + e.getMessage(), e);
+        }
+    }
+
+    /** The pair in the variables that nobody but Coffer reads; see {@link #given}. */
+    public static Optional<RootCredentials> own(Map<String, String> environment) throws StartException {
+        return OWN.areIn(environment) ? given(environment) : Optional.empty();
+    }
+
+    /** Whether a store's directory has a pair. */
+    public static boolean areKeptIn(String directory) {
+        return new File(directory, KEYS + "/" + FILE).exists();
+    }
+
+    /** Whether the environment or a directory of keys has a pair. */
+    public static boolean areKnown(Map<String, String> environment, FileSystem keys)
+            throws IOException, StartException {
+        return given(environment).isPresent() || keys.exists(FILE);
+    }
+
+    /** The pair that a store's directory has; empty if it has none. */
+    public static Optional<RootCredentials> keptIn(String directory) throws StartException {
+        File keys = new File(directory, KEYS);
+        try {
+            return read(RealFileSystem.at(keys.getPath()));
+        } catch (IOException e) {
+            throw new StartException("can't read " + new File(keys, FILE) + ": " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * The pair in the environment; empty if there is none.
+     *
+     * @throws StartException if only one of the variables is set, or one is unusable
+     */
+    public static Optional<RootCredentials> given(Map<String, String> environment) throws StartException {
+        Variables names = OWN.areIn(environment) ? OWN : OF_MINIO;
+        String access = SecretVariable.value(environment, names.access);
+        String secret = SecretVariable.value(environment, names.secret);
+        if (access.isEmpty() != secret.isEmpty()) {
+            throw new StartException(names.access + " and " + names.secret + " go together");
+        }
+        if (!access.isEmpty()) {
+            if (!ACCESS_FORM.matcher(access).matches()) {
+                throw new StartException(names.access + " must have 3 to 128 letters, digits and _.@+-");
+            }
+            if (secret.length() < MIN_SECRET_LENGTH) {
+                throw new StartException(names.secret + " must have at least " + MIN_SECRET_LENGTH + " characters");
+            }
+            return Optional.of(new RootCredentials(access, secret, false));
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<RootCredentials> read(FileSystem keys) throws IOException, StartException {
+        if (!keys.exists(FILE)) {
+            return Optional.empty();
+        }
+        return Optional.of(parse(keys.readSmall(FILE, MAX_FILE_BYTES))
+                .orElseThrow(
+                        () -> new StartException("the file with the root credentials (keys/" + FILE + ") is damaged")));
+    }
+
+    /** The pair in the content of a file; empty if that is malformed. */
+    public static Optional<RootCredentials> parse(byte[] content) {
+        Matcher matcher = FORM.matcher(SavedText.decodeLeniently(content));
+        return matcher.matches()
+                ? Optional.of(new RootCredentials(matcher.group(1), matcher.group(2), false))
+                : Optional.empty();
+    }
+
+    private static RootCredentials make(FileSystem keys, SecureRandom random) throws IOException {
+        RootCredentials made =
+                new RootCredentials(text(UPPER, ACCESS_LENGTH, random), text(ANY, SECRET_LENGTH, random), true);
+        made.save(keys);
+        return made;
+    }
+
+    /** Keeps the pair in a directory of keys. */
+    public void save(FileSystem keys) throws IOException {
+        String content = "access-key: " + accessKey + "\nsecret-key: " + secretKey + "\n";
+        keys.replace(FILE, content.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Overwrites another pair in a directory of keys, which a start without the variables would otherwise bring back.
+     *
+     * @return whether there was one
+     */
+    public boolean replaceKept(FileSystem keys) throws IOException {
+        boolean other = keys.exists(FILE)
+                && parse(keys.readSmall(FILE, MAX_FILE_BYTES))
+                        .filter(kept -> kept.accessKey.equals(accessKey) && kept.secretKey.equals(secretKey))
+                        .isEmpty();
+        if (other && secretKey.matches("\\S+")) {
+            save(keys);
+        } else if (other) {
+            // The file cannot hold a secret with spaces.
+            keys.delete(FILE);
+        }
+        return other;
+    }
+
+    /** Deletes this pair, which a start has made that failed; leaves any other one. */
+    public void forget(FileSystem keys) {
+        try {
+            if (read(keys).filter(kept -> kept.accessKey.equals(accessKey)).isPresent()) {
+                keys.delete(FILE);
+            }
+        } catch (IOException | StartException e) {
+            LOG.warn("the root key pair was made and not shown: it is in keys/{}", FILE, e);
+        }
+    }
+
+    /**
+     * The three lines that somebody sees first who starts Coffer for the first time. Scripts read the keys out of them.
+     *
+     * @param kept the file that has the pair
+     * @param next what to try next
+     */
+    public List<String> introduction(File kept, String next) {
+        return List.of(
+                "root access key: " + accessKey,
+                "root secret key: " + secretKey,
+                "(shown once; kept in " + kept.getAbsolutePath() + ") try next, with the two in AWS_ACCESS_KEY_ID and"
+                        + " AWS_SECRET_ACCESS_KEY: " + next);
+    }
+
+    /** A command that stores something at an S3 endpoint, for who has just made one. */
+    public static String firstCommand(String s3) {
+        return "aws --endpoint-url " + s3 + " s3 mb s3://first-bucket";
+    }
+
+    /** The same where the endpoint has a certificate that the server made for itself, which nobody trusts yet. */
+    public static String firstCommand(String s3, File certificate) {
+        return "aws --ca-bundle " + certificate.getAbsolutePath() + " --endpoint-url " + s3
+                + " s3 mb s3://first-bucket";
+    }
+
+    private static String text(String alphabet, int length, SecureRandom random) {
+        StringBuilder text = new StringBuilder(length);
+        for (int i = 0; i < length; i++) {
+            text.append(alphabet.charAt(random.nextInt(alphabet.length())));
+        }
+        return text.toString();
+    }
+
+    @Override
+    public String toString() {
+        return "RootCredentials[" + accessKey + "]";
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * The metrics registry, logs and traces of a process.
+ */
+@NullMarked
+package io.coffer.deploy.observe;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,113 @@
+package io.coffer.deploy.role;
+
+import io.coffer.common.io.DirectoryNames;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.time.Ticker;
+import io.coffer.deploy.config.AuditConfig;
+import io.coffer.deploy.config.OutboundConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.gateway.core.audit.AuditSink;
+import io.coffer.gateway.core.audit.AuditTrail;
+import io.coffer.gateway.core.audit.FileSink;
+import io.coffer.gateway.core.audit.SyslogSink;
+import io.coffer.gateway.core.audit.WebhookSink;
+import io.coffer.gateway.core.http.TlsIdentity;
+import io.coffer.gateway.core.outbound.OutboundGuard;
+import io.coffer.gateway.core.outbound.Trust;
+import io.coffer.gateway.core.outbound.WebClient;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts the audit log of a process from its configuration. */
+public final class AuditStart {
+    private static final Logger LOG = LoggerFactory.getLogger(AuditStart.class);
+
+    private static final String DIRECTORY = "audit";
+    private static final int MAX_TOKEN_BYTES = 16 << 10;
+
+    /** What a webhook answers is not looked at, but some repeat a part of what they were sent. */
+    private static final int MAX_ANSWER_BYTES = 1 << 20;
+
+    private AuditStart() {}
+
+    /**
+     * @param node the name of the process in its records
+     * @param home where the directory of the files is made, unless the configuration names one
+     * @throws StartException if a file or directory that the configuration names cannot be used
+     */
+    public static AuditTrail of(
+            AuditConfig config, OutboundConfig outbound, String node, FileSystem home, InstantSource clock)
+            throws StartException {
+        OutboundGuard guard = outbound.guards().configured();
+        List<AuditSink> sinks = new ArrayList<>();
+        try {
+            if (config.file().enabled()) {
+                sinks.add(files(config.file(), home));
+            }
+            AuditConfig.Syslog syslog = config.syslog();
+            if (!syslog.address().isEmpty()) {
+                sinks.add(new SyslogSink(URI.create(syslog.address()), node, guard, tls(syslog), clock));
+            }
+            if (!config.webhook().url().isEmpty()) {
+                sinks.add(webhook(config.webhook(), guard));
+            }
+        } catch (IOException e) {
+            throw new StartException("can't start the audit log: " + e.getMessage(), e);
+        }
+        return AuditTrail.start(new AuditTrail.Settings(node, config.refusalsPerMinute()), sinks, clock, Ticker.SYSTEM);
+    }
+
+    private static AuditSink files(AuditConfig.File config, FileSystem home) throws IOException {
+        FileSystem directory;
+        if (config.directory().isEmpty()) {
+            directory = home.subdirectory(DIRECTORY);
+            try {
+                home.createDirectories(DIRECTORY);
+            } catch (IOException e) {
+                // A store whose disk is full must start, so that objects can be deleted.
+                LOG.warn(
+                        "the audit log's directory cannot be made; it gets no files until a restart: {}",
+                        e.getMessage());
+            }
+        } else {
+            FileSystem root = RealFileSystem.at("/");
+            root.createDirectories(fromRoot(config.directory()));
+            directory = root.subdirectory(fromRoot(config.directory()));
+        }
+        return new FileSink(directory, config.maxSize().bytes(), config.keep());
+    }
+
+    private static SyslogSink.Tls tls(AuditConfig.Syslog config) throws IOException {
+        Trust trust = Trust.ofFile(config.caFile());
+        if (config.certificate().isEmpty()) {
+            return () -> trust;
+        }
+        SyslogSink.Tls tls = () -> trust.showing(
+                TlsIdentity.load(RealFileSystem.at("/"), fromRoot(config.certificate()), fromRoot(config.key()))
+                        .keyManagers());
+        tls.load();
+        return tls;
+    }
+
+    private static AuditSink webhook(AuditConfig.Webhook config, OutboundGuard guard) throws IOException {
+        WebhookSink.Token token = config.tokenFile().isEmpty() ? config::token : () -> read(config.tokenFile());
+        token.get();
+        WebClient client = new WebClient(guard, Trust.ofFile(config.caFile()), config.timeout(), MAX_ANSWER_BYTES);
+        return new WebhookSink(client, URI.create(config.url()), token);
+    }
+
+    private static String read(String file) throws IOException {
+        return new String(RealFileSystem.at("/").readSmall(fromRoot(file), MAX_TOKEN_BYTES), StandardCharsets.UTF_8);
+    }
+
+    private static String fromRoot(String path) throws IOException {
+        return DirectoryNames.canonical(path).substring(1);
+    }
+}

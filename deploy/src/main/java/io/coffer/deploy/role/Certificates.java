@@ -1,0 +1,108 @@
+package io.coffer.deploy.role;
+
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.gateway.core.http.CertificateDirectory;
+import io.coffer.gateway.core.http.HostCertificate;
+import io.coffer.gateway.core.http.TlsIdentity;
+import io.coffer.gateway.core.http.TlsSource;
+import java.io.File;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The certificates of a process, as the section {@code tls} says: given files or a self-made one, and a directory of more. */
+final class Certificates implements TlsSource {
+    private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
+
+    private final ServerConfig.Tls tls;
+    private final FileSystem keys;
+    private final List<String> ownNames;
+    private final List<String> hostNames;
+
+    /**
+     * @param keys where a self-made certificate is kept
+     * @param ownHosts what the process listens on
+     * @param hostNames of the store, which a self-made certificate is for as well
+     */
+    Certificates(ServerConfig.Tls tls, FileSystem keys, List<String> ownHosts, List<String> hostNames) {
+        this.tls = tls;
+        this.keys = keys;
+        this.ownNames = Stream.concat(Stream.of("localhost", "127.0.0.1"), ownHosts.stream())
+                .toList();
+        this.hostNames = hostNames;
+    }
+
+    /** Whether what is configured can be read. */
+    static void requireReadable(ServerConfig.Tls tls) throws StartException {
+        try {
+            if (!tls.certificate().isEmpty()) {
+                given(tls);
+            }
+        } catch (IOException e) {
+            throw new StartException("can't use tls.certificate and tls.key: " + e.getMessage(), e);
+        }
+        try {
+            inDirectory(tls);
+        } catch (IOException e) {
+            throw new StartException("can't use tls.directory: " + e.getMessage(), e);
+        }
+    }
+
+    /** Links are followed when the file is read: who renews a certificate may have them point to another one. */
+    static String belowRoot(String path) {
+        return new File(path).getAbsoluteFile().toURI().normalize().getPath().substring(1);
+    }
+
+    private static TlsIdentity given(ServerConfig.Tls tls) throws IOException {
+        return TlsIdentity.load(RealFileSystem.at("/"), belowRoot(tls.certificate()), belowRoot(tls.key()));
+    }
+
+    private static List<HostCertificate> inDirectory(ServerConfig.Tls tls) throws IOException {
+        return tls.directory().isEmpty()
+                ? List.of()
+                : CertificateDirectory.list(RealFileSystem.at("/"), belowRoot(tls.directory()));
+    }
+
+    @Override
+    public TlsIdentity identity() throws IOException {
+        if (!tls.certificate().isEmpty()) {
+            return given(tls);
+        }
+        return TlsIdentity.loadOrMake(
+                keys,
+                Stream.concat(ownNames.stream(), hostNames.stream()).distinct().toList(),
+                Instant.now());
+    }
+
+    @Override
+    public List<HostCertificate> others() throws IOException {
+        return inDirectory(tls);
+    }
+
+    /** A self-made certificate is not replaced when host names are added, because clients may trust this very one. */
+    void warnOfMissingNames() throws IOException {
+        if (!tls.certificate().isEmpty() || !tls.directory().isEmpty()) {
+            return;
+        }
+        TlsIdentity made = identity();
+        List<String> missing = new ArrayList<>();
+        for (String name : hostNames) {
+            if (!made.isFor(name)) {
+                missing.add(name);
+            }
+        }
+        if (!missing.isEmpty()) {
+            LOG.warn(
+                    "the self-made certificate is not for {}: delete keys/{} to have a new one made, which clients then need",
+                    String.join(", ", missing),
+                    TlsIdentity.CERTIFICATE_FILE);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.coffer.deploy.role;
+
+import io.coffer.common.concurrent.Threads;
+import io.coffer.common.io.DirectoryNames;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.dataserver.format.Limits;
+import java.io.File;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out whether the disk of a directory answers, before a start depends on it. It reads the directory, sets its time to the one that it has,
+ * and syncs it, so no file appears in an empty mount point. An error is an answer, which the start reports later. Thread-safe.
+ */
+public final class DirectoryProbe {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryProbe.class);
+    private static final Duration TICK = Duration.ofSeconds(1);
+
+    private final String path;
+    private final Thread thread;
+
+    private DirectoryProbe(String path, List<String> inside) {
+        this.path = path;
+        this.thread = Threads.PLATFORM.unstarted("probe " + path, () -> probe(path, inside));
+        thread.start();
+    }
+
+    /**
+     * Probes directories side by side, and returns those that have not answered in time. If none answers, there is nothing to go on with, so it
+     * keeps waiting.
+     *
+     * @param inside the names of subdirectories, which may be on other disks
+     */
+    public static List<DirectoryProbe> hanging(List<String> paths, List<String> inside) throws InterruptedException {
+        List<DirectoryProbe> all =
+                paths.stream().map(path -> new DirectoryProbe(path, inside)).toList();
+        List<DirectoryProbe> hanging = unanswered(all);
+        while (!hanging.isEmpty() && hanging.size() == all.size()) {
+            LOG.error("the start keeps waiting, because no directory answers: {}", String.join(", ", paths));
+            hanging = unanswered(all);
+        }
+        for (DirectoryProbe probe : hanging) {
+            LOG.error(
+                    "going on without {}: its disk has not answered for {} seconds",
+                    probe.path,
+                    Limits.HUNG_DISK_FAILS_SECONDS);
+        }
+        return hanging;
+    }
+
+    /** Counts ticks and not time, so that a pause of the whole process does not count. */
+    private static List<DirectoryProbe> unanswered(List<DirectoryProbe> probes) throws InterruptedException {
+        int ticks = 0;
+        for (DirectoryProbe probe : probes) {
+            while (ticks < Limits.HUNG_DISK_FAILS_SECONDS && !probe.thread.join(TICK)) {
+                ticks++;
+            }
+        }
+        return probes.stream().filter(probe -> probe.thread.isAlive()).toList();
+    }
+
+    private static void probe(String path, List<String> inside) {
+        try {
+            File root = new File(DirectoryNames.canonical(path));
+            touch(root);
+            for (String name : inside) {
+                touch(new File(root, name));
+            }
+        } catch (IOException e) {
+            LOG.debug("{} answers with an error", path, e);
+        }
+    }
+
+    private static void touch(File directory) throws IOException {
+        if (directory.list() != null && directory.setLastModified(directory.lastModified())) {
+            RealFileSystem.at(directory.getPath()).syncDirectory("");
+        }
+    }
+
+    /** The path as it was given. */
+    public String path() {
+        return path;
+    }
+
+    /** Runs a task on a thread of its own when the disk has answered. */
+    public void whenAnswered(Runnable task) {
+        Threads.PLATFORM
+                .unstarted("await " + path, () -> {
+                    try {
+                        thread.join();
+                        task.run();
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                })
+                .start();
+    }
+}

@@ -1,0 +1,128 @@
+package io.coffer.deploy.role;
+
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.text.SavedText;
+import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.gateway.store.kms.LocalRootKey;
+import io.coffer.gateway.store.kms.RootKey;
+import io.coffer.gateway.store.kms.RootKeys;
+import io.coffer.gateway.store.kms.VaultRootKey;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The root keys that a configuration names: from the environment, from files, from Vault. */
+public final class EncryptionRoots {
+    private static final Logger LOG = LoggerFactory.getLogger(EncryptionRoots.class);
+    private static final int MAX_FILE_BYTES = 4096;
+
+    private EncryptionRoots() {}
+
+    /** Of a process of a cluster, which encrypts with no keys but the customers' unless it was given a root key. */
+    public static RootKeys given(ServerConfig.Encryption config, SecureRandom random) throws StartException {
+        List<RootKey> keys = new ArrayList<>();
+        if (!config.rootKey().isEmpty()) {
+            keys.add(local("encryption.root-key", config.rootKey(), random));
+        }
+        if (!config.rootKeyFile().isEmpty()) {
+            keys.add(local(config.rootKeyFile(), read(config.rootKeyFile()), random));
+        }
+        if (!config.vault().address().isEmpty()) {
+            keys.add(vault(config.vault()));
+        }
+        if (keys.isEmpty() && !config.previousRootKeyFiles().isEmpty()) {
+            throw new StartException("encryption.previous-root-key-files names files, and nothing names the root key");
+        }
+        for (String file : config.previousRootKeyFiles()) {
+            keys.add(local(file, read(file), random));
+        }
+        return keys.isEmpty() ? RootKeys.NONE : new RootKeys(keys, true);
+    }
+
+    /** Of a store of one process: its own key serves where none is given, and opens what it has wrapped until then. */
+    public static RootKeys withOwn(ServerConfig.Encryption config, ClusterKey own, SecureRandom random) throws StartException {
+        RootKeys given = given(config, random);
+        List<RootKey> keys = new ArrayList<>(given.keys());
+        keys.add(new LocalRootKey(own, random));
+        return new RootKeys(keys, given.given());
+    }
+
+    /** Warns of files with secrets that others than this process' user can read. */
+    public static void warnOfReadableFiles(ServerConfig.Encryption config) {
+        List<String> files = new ArrayList<>(config.previousRootKeyFiles());
+        files.add(config.rootKeyFile());
+        files.add(config.vault().tokenFile());
+        for (String file : files) {
+            try {
+                if (!file.isEmpty() && directory(file).isReadableByAll(new File(file).getName())) {
+                    LOG.warn("every user of this machine can read the secret in {}: chmod o-r takes that away", file);
+                }
+            } catch (IOException e) {
+                LOG.warn("can't tell who may read {}: {}", file, e.getMessage());
+            }
+        }
+    }
+
+    private static RootKey local(String where, String base64, SecureRandom random) throws StartException {
+        try {
+            return new LocalRootKey(ClusterKey.of(Base64.getDecoder().decode(base64.strip())), random);
+        } catch (IllegalArgumentException e) {
+            throw new StartException(
+                    where + " isn't a root key: it has " + ClusterKey.BYTES
+                            + " bytes in base64 (openssl rand -base64 32 makes one)",
+                    e);
+        }
+    }
+
+    private static RootKey vault(ServerConfig.Vault config) throws StartException {
+        if (!config.tokenFile().isEmpty()) {
+            read(config.tokenFile());
+        }
+        return new VaultRootKey(
+                new VaultRootKey.Settings(
+                        URI.create(withoutSlash(config.address())),
+                        config.mount(),
+                        config.key(),
+                        config.namespace(),
+                        config.timeout()),
+                () -> config.tokenFile().isEmpty() ? config.token() : token(config.tokenFile()));
+    }
+
+    private static String withoutSlash(String address) {
+        return address.endsWith("/") ? address.substring(0, address.length() - 1) : address;
+    }
+
+    /** A secret that must be there at the start. */
+    private static String read(String file) throws StartException {
+        try {
+            return content(file);
+        } catch (IOException e) {
+            throw new StartException("can't read " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static String token(String file) throws IOException {
+        try {
+            return content(file);
+        } catch (IOException e) {
+            throw new IOException("can't read Vault's token from " + file, e);
+        }
+    }
+
+    private static String content(String file) throws IOException {
+        byte[] saved = directory(file).readSmall(new File(file).getName(), MAX_FILE_BYTES);
+        return SavedText.strip(SavedText.decodeLeniently(saved));
+    }
+
+    private static RealFileSystem directory(String file) {
+        return RealFileSystem.at(String.valueOf(new File(file).getAbsoluteFile().getParent()));
+    }
+}

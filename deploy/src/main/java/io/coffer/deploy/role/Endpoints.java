@@ -1,0 +1,44 @@
+package io.coffer.deploy.role;
+
+import io.coffer.common.config.HostPort;
+import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.HttpErrorRenderer;
+import io.coffer.gateway.core.http.HttpLimits;
+import io.coffer.gateway.core.http.HttpServer;
+import io.coffer.gateway.core.http.TlsSource;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/** The admin endpoint that every process has, and the URLs of endpoints. */
+public final class Endpoints {
+    private Endpoints() {}
+
+    /** Opens an admin endpoint with threads of its own, with TLS if there is a certificate. */
+    public static HttpServer listen(
+            HostPort address, Optional<? extends TlsSource> tls, int maxConnections, ExchangeHandler handler)
+            throws IOException {
+        return new HttpServer(
+                new HttpServer.Settings(
+                        "admin", address.resolve(), tls, HttpLimits.DEFAULT.withMaxConnections(maxConnections)),
+                handler,
+                HttpErrorRenderer.PLAIN_TEXT,
+                InstantSource.system());
+    }
+
+    /** Where a client on this host reaches a server's first port. */
+    public static URI uri(HttpServer server) {
+        return uri(server.ports().getFirst());
+    }
+
+    static URI uri(HttpServer.Port port) {
+        InetSocketAddress address = port.address();
+        String host = address.getAddress().isAnyLocalAddress()
+                ? "127.0.0.1"
+                : address.getAddress().getHostAddress();
+        return URI.create((port.secure() ? "https://" : "http://") + (host.indexOf(':') >= 0 ? "[" + host + "]" : host)
+                + ":" + address.getPort());
+    }
+}

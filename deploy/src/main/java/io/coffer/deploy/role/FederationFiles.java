@@ -1,0 +1,34 @@
+package io.coffer.deploy.role;
+
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.text.SavedText;
+import io.coffer.deploy.config.ListenConfig;
+import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.gateway.access.federation.FederationSettings;
+import io.coffer.gateway.access.federation.Sources;
+import java.io.IOException;
+
+/** Reads the files that the section {@code federation} names. */
+public final class FederationFiles {
+    private static final int MAX_BYTES = 1 << 20;
+
+    private FederationFiles() {}
+
+    public static Sources load(FederationSettings settings, ServerConfig.Tls tls, ListenConfig listen)
+            throws StartException {
+        if (!settings.certificates().caFile().isEmpty()
+                && !tls.enabled()
+                && listen.https().isEmpty()) {
+            throw new StartException("federation.certificates needs tls.enabled or s3.listen.https");
+        }
+        try {
+            return Sources.load(
+                    settings,
+                    path -> SavedText.toUtf8(
+                            RealFileSystem.at("/").readSmall(Certificates.belowRoot(path), MAX_BYTES)));
+        } catch (IOException e) {
+            throw new StartException("can't use a file of the section federation: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,216 @@
+package io.coffer.deploy.role;
+
+import io.coffer.common.config.HostPort;
+import io.coffer.common.io.FileSystem;
+import io.coffer.deploy.config.ProxyRanges;
+import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.Metrics;
+import io.coffer.gateway.Gateway;
+import io.coffer.gateway.core.http.EventLoops;
+import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.HostCertificate;
+import io.coffer.gateway.core.http.HttpLimits;
+import io.coffer.gateway.core.http.HttpServer;
+import io.coffer.gateway.core.http.TlsIdentity;
+import io.coffer.gateway.core.http.TlsSource;
+import io.coffer.gateway.feature.domain.DomainWatch;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Where a gateway listens: the admin interface, S3 on one port or several, and the ports for sites alone. The ports of S3 share one limit of
+ * connections, and those for sites have the same number for themselves, so that visitors there can't crowd out S3.
+ */
+public final class GatewayEndpoints {
+    private final HttpServer admin;
+    private final HttpServer s3;
+    private final Optional<HttpServer> sites;
+
+    /** An address as it is configured. */
+    private record Wanted(String key, HostPort address, boolean secure) {}
+
+    /**
+     * What the endpoints stand on.
+     *
+     * @param keys where a self-made certificate is kept
+     * @param loops the threads of S3 and of sites
+     * @param opened is told each server, and closes it in the end
+     */
+    public record Parts(
+            Gateway gateway, FileSystem keys, EventLoops loops, Metrics metrics, Consumer<HttpServer> opened) {}
+
+    public GatewayEndpoints(ServerConfig.S3 config, ServerConfig.Admin adminConfig, ServerConfig.Tls tls, Parts parts)
+            throws IOException, StartException {
+        Gateway gateway = parts.gateway();
+        List<Wanted> ofS3 = ofS3(config, tls);
+        List<Wanted> ofSites = ofSites(config);
+        Certificates files = new Certificates(
+                tls,
+                parts.keys(),
+                Stream.concat(ofS3.stream(), ofSites.stream())
+                        .map(wanted -> wanted.address.host())
+                        .toList(),
+                gateway.hostNames().forCertificates());
+        if (hasHttps(config, tls)) {
+            Certificates.requireReadable(tls);
+            files.warnOfMissingNames();
+        }
+        this.admin = Endpoints.listen(
+                adminConfig.address(),
+                tls.enabled() ? Optional.of(files) : Optional.empty(),
+                config.maxConnections(),
+                gateway.admin());
+        opened("admin", admin, parts);
+        this.s3 = listen(
+                "s3",
+                ofS3,
+                new WithDomains(files, gateway.domains(), gateway.clientAuthorities()),
+                gateway.s3(),
+                config,
+                parts);
+        // Visitors are not asked for certificates, which browsers would answer with a dialogue.
+        this.sites = ofSites.isEmpty()
+                ? Optional.empty()
+                : Optional.of(listen(
+                        "sites",
+                        ofSites,
+                        new WithDomains(files, gateway.domains(), List.of()),
+                        gateway.sites(),
+                        config,
+                        parts));
+    }
+
+    private static boolean hasHttps(ServerConfig.S3 config, ServerConfig.Tls tls) {
+        return tls.enabled() || config.listen().hasHttps();
+    }
+
+    private static List<Wanted> ofS3(ServerConfig.S3 config, ServerConfig.Tls tls) {
+        List<Wanted> all = new ArrayList<>(List.of(new Wanted("--s3", config.address(), tls.enabled())));
+        config.listen().http().ifPresent(address -> all.add(new Wanted("s3.listen.http", address, false)));
+        config.listen().https().ifPresent(address -> all.add(new Wanted("s3.listen.https", address, true)));
+        return all;
+    }
+
+    private static List<Wanted> ofSites(ServerConfig.S3 config) {
+        List<Wanted> all = new ArrayList<>();
+        config.listen().sitesHttp().ifPresent(address -> all.add(new Wanted("s3.listen.sites-http", address, false)));
+        config.listen().sitesHttps().ifPresent(address -> all.add(new Wanted("s3.listen.sites-https", address, true)));
+        return all;
+    }
+
+    /** Finds out whether the certificates can be read, and whether all ports could be opened now, one beside the other. */
+    public static void requirePossible(ServerConfig.S3 config, ServerConfig.Admin admin, ServerConfig.Tls tls)
+            throws StartException {
+        if (hasHttps(config, tls)) {
+            Certificates.requireReadable(tls);
+        }
+        List<Wanted> all = new ArrayList<>(ofS3(config, tls));
+        all.addAll(ofSites(config));
+        all.add(new Wanted("--admin", admin.address(), tls.enabled()));
+        probe(all);
+    }
+
+    private static void probe(List<Wanted> all) throws StartException {
+        if (all.isEmpty()) {
+            return;
+        }
+        Wanted first = all.getFirst();
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(first.address.resolve());
+            probe(all.subList(1, all.size()));
+        } catch (IOException e) {
+            throw new StartException(
+                    "can't listen on " + first.address + ": " + e.getMessage() + "; " + first.key
+                            + " names another address",
+                    e);
+        }
+    }
+
+    private static HttpServer listen(
+            String name,
+            List<Wanted> wanted,
+            TlsSource certificates,
+            ExchangeHandler handler,
+            ServerConfig.S3 config,
+            Parts parts)
+            throws IOException {
+        HttpServer server = new HttpServer(
+                new HttpServer.Settings(
+                        name,
+                        wanted.stream()
+                                .map(one -> new HttpServer.Port(one.address.resolve(), one.secure))
+                                .toList(),
+                        wanted.stream().anyMatch(Wanted::secure) ? Optional.of(certificates) : Optional.empty(),
+                        HttpLimits.DEFAULT.withMaxConnections(config.maxConnections()),
+                        ProxyRanges.of(config.proxies()),
+                        parts.gateway()::isShortForDownloads),
+                config.forwarded().before(handler),
+                parts.gateway().protocolErrors(),
+                InstantSource.system(),
+                parts.loops());
+        opened(name, server, parts);
+        return server;
+    }
+
+    private static void opened(String name, HttpServer server, Parts parts) {
+        parts.opened().accept(server);
+        parts.metrics().observe(name, server);
+    }
+
+    /** The certificates of the configuration, and those of sites' own domains. */
+    private record WithDomains(Certificates files, DomainWatch domains, List<X509Certificate> clientAuthorities)
+            implements TlsSource {
+        @Override
+        public TlsIdentity identity() throws IOException {
+            return files.identity().askingFor(clientAuthorities);
+        }
+
+        @Override
+        public List<HostCertificate> others() throws IOException {
+            List<HostCertificate> all = new ArrayList<>(domains.certificates());
+            for (HostCertificate file : files.others()) {
+                all.add(new HostCertificate(
+                        file.label(), null, () -> file.source().identity().askingFor(clientAuthorities)));
+            }
+            return all;
+        }
+
+        @Override
+        public long revision() {
+            return domains.certificateChanges();
+        }
+    }
+
+    /** Where a client on this host reaches {@code s3.address}. */
+    public URI s3() {
+        return Endpoints.uri(s3);
+    }
+
+    public URI admin() {
+        return Endpoints.uri(admin);
+    }
+
+    /** All addresses, for the line that says that the process is ready. Scripts read its first two. */
+    public String describe() {
+        StringBuilder line = new StringBuilder("S3 on " + s3() + " admin on " + admin());
+        s3.ports().stream().skip(1).forEach(port -> line.append(" also on ").append(Endpoints.uri(port)));
+        sites.ifPresent(server ->
+                server.ports().forEach(port -> line.append(" sites on ").append(Endpoints.uri(port))));
+        return line.toString();
+    }
+
+    /** Has every connection of clients and visitors end behind its next answer. */
+    public void retire() {
+        s3.retire();
+        sites.ifPresent(HttpServer::retire);
+    }
+}

@@ -1,0 +1,81 @@
+package io.coffer.deploy.role;
+
+import io.coffer.common.io.MountPoints;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.dataserver.DiskConfig;
+import io.coffer.dataserver.format.DiskIdentity;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Notices disks' directories that are on one file system: they fail together, and each counts only its part of the space. */
+public final class SharedFileSystems {
+    private static final Logger LOG = LoggerFactory.getLogger(SharedFileSystems.class);
+
+    /** The device of each disk that is there. */
+    private final Map<String, Object> devices = new ConcurrentHashMap<>();
+
+    private SharedFileSystems() {}
+
+    /** Looks at the directories and logs a line for those that are together. A disk that isn't mounted counts for none until it is. */
+    public static SharedFileSystems of(List<DiskConfig> disks) {
+        SharedFileSystems all = new SharedFileSystems();
+        for (DiskConfig disk : disks) {
+            boolean becomesDisk = disk.expected().isEmpty()
+                    && MountPoints.whyUnmounted(disk.path()).isEmpty();
+            if (becomesDisk || isThere(disk.path())) {
+                all.devices.put(disk.path(), device(disk.path()));
+            }
+        }
+        all.devices.keySet().stream().map(all::with).distinct().forEach(SharedFileSystems::warn);
+        return all;
+    }
+
+    private static void warn(List<String> together) {
+        if (together.size() > 1) {
+            LOG.warn(
+                    "{} are on one file system: if it fails, all of them do. Its space is counted once",
+                    String.join(", ", together));
+        }
+    }
+
+    private static boolean isThere(String path) {
+        try {
+            return RealFileSystem.at(path).exists(DiskIdentity.FILE_NAME);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Where devices can't be told apart, each directory has its own. */
+    private static Object device(String path) {
+        return RealFileSystem.at(path).device().orElse(path);
+    }
+
+    /** The files below a disk's directory. Who asks for their space has opened the disk: it counts from then on, if it was missing before. */
+    public RealFileSystem at(String path) {
+        return RealFileSystem.at(path).sharedBy(() -> users(path));
+    }
+
+    /** Looks at nobody else's directory, as that may hang. */
+    private int users(String path) {
+        if (!devices.containsKey(path) && devices.putIfAbsent(path, device(path)) == null) {
+            warn(with(path));
+        }
+        return with(path).size();
+    }
+
+    private List<String> with(String path) {
+        Object device = devices.get(path);
+        return device == null
+                ? List.of(path)
+                : devices.entrySet().stream()
+                        .filter(entry -> entry.getValue().equals(device))
+                        .map(Map.Entry::getKey)
+                        .sorted()
+                        .toList();
+    }
+}

@@ -1,0 +1,11 @@
+package io.coffer.deploy.single;
+
+/**
+ * The losses that an operator accepts for one start, which would otherwise be refused.
+ *
+ * @param olderMetadata the metadata are older than the objects
+ * @param lostKey no directory has a cluster key that opens the secrets in the metadata
+ */
+public record AcceptedLosses(boolean olderMetadata, boolean lostKey) {
+    static final AcceptedLosses NONE = new AcceptedLosses(false, false);
+}

@@ -1,0 +1,594 @@
+package io.coffer.deploy.single;
+
+import io.coffer.common.chunk.ChunkStores;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.config.HostPort;
+import io.coffer.common.io.AlreadyLockedException;
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.io.IsolatedCalls;
+import io.coffer.common.io.NoSpaceException;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.time.Ticker;
+import io.coffer.common.time.WallClock;
+import io.coffer.dataserver.DataServer;
+import io.coffer.dataserver.DataServerOptions;
+import io.coffer.dataserver.DiskConfig;
+import io.coffer.dataserver.background.MaintenanceRates;
+import io.coffer.dataserver.background.SystemGroup;
+import io.coffer.dataserver.disk.DiskRefusedException;
+import io.coffer.dataserver.repair.RepairEngine;
+import io.coffer.dataserver.repair.RepairQueue;
+import io.coffer.dataserver.repair.RunningRepair;
+import io.coffer.deploy.backup.BackupSource;
+import io.coffer.deploy.backup.BackupWorker;
+import io.coffer.deploy.config.ProgramVersion;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.observe.Metrics;
+import io.coffer.deploy.observe.TraceSender;
+import io.coffer.deploy.role.AuditStart;
+import io.coffer.deploy.role.EncryptionRoots;
+import io.coffer.deploy.role.FederationFiles;
+import io.coffer.deploy.role.GatewayEndpoints;
+import io.coffer.deploy.role.MetadataReadiness;
+import io.coffer.deploy.role.SharedFileSystems;
+import io.coffer.deploy.role.StartNotes;
+import io.coffer.gateway.Gateway;
+import io.coffer.gateway.access.auth.SecretSealer;
+import io.coffer.gateway.core.audit.AuditTrail;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.EventLoops;
+import io.coffer.gateway.core.http.HttpServer;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.store.extent.MissingChunks;
+import io.coffer.gateway.store.kms.RootKeys;
+import io.coffer.gateway.store.object.ObjectWriter;
+import io.coffer.metaserver.MetaServer;
+import io.coffer.metaserver.MetaServerConfig;
+import io.coffer.metaserver.MetaServerIdentity;
+import io.coffer.metaserver.UnknownVersionException;
+import io.coffer.metaserver.background.Background;
+import io.coffer.metaserver.background.ClusterBootstrap;
+import io.coffer.metaserver.consensus.CopySet;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A store of one process: metaserver, dataserver and gateway, wired by direct calls. {@link #start} opens them from the disks up,
+ * {@link #close} closes them in the opposite order.
+ */
+public final class CofferServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(CofferServer.class);
+
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
+
+    /** A new store has few metadata: a disk that takes longer for them has a problem. */
+    private static final Duration FIRST_COPIES = Duration.ofSeconds(20);
+
+    /** Clocks that are set by the network are put right by less. */
+    private static final Duration TOLERATED_AHEAD = Duration.ofMinutes(1);
+
+    /** So much of each group is verified before the store serves, in a fraction of a second. The scrub reads the rest. */
+    private static final long VERIFIED_AT_START_BYTES = 256L << 20;
+
+    private static final String LOCATION = "site/rack/node";
+    private static final long EXTENT_LIMIT = 64L << 20;
+
+    /** What repair reads while it yields to clients; disks of one host share their time with requests. */
+    private static final long REPAIR_BYTES_PER_SECOND = 64L << 20;
+
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private final ServerConfig config;
+    private final GatewayEndpoints endpoints;
+    private final RootCredentials root;
+    private final MetaServer metadata;
+    private final String metadataDirectory;
+    private final StoreDirectories directories;
+    private final List<HungDirectory> hung;
+    private final DataServer data;
+    private final MetadataCopies copies;
+    private volatile boolean closing;
+
+    /** The set of copies is locked while it writes to its directories, and the status must not wait for one that hangs. */
+    private final IsolatedCalls askingCopies = new IsolatedCalls("copy-status", Duration.ofSeconds(2));
+
+    private CofferServer(
+            ServerConfig config,
+            Map<String, String> environment,
+            AcceptedLosses accepted,
+            Optional<String> failedMetadata,
+            List<HungDirectory> left)
+            throws Exception {
+        this.config = config;
+        this.hung = HungDirectory.among(config.directories(), left);
+        this.directories = StoreDirectories.without(hung, config.directories());
+        failedMetadata.ifPresent(directories::passOver);
+        SecureRandom secure = new SecureRandom();
+        boolean started = false;
+        Optional<RootCredentials> madeRoot = Optional.empty();
+        boolean isNew = directories.isNew();
+        try (FirstStartLog quiet = FirstStartLog.of(isNew)) {
+            open(TraceSender.start(
+                    config.tracing(), "coffer-server", config.s3().address().toString()));
+            if (failedMetadata.isEmpty()) {
+                StartChecks.requirePossible(config, environment, directories, secure);
+            }
+            if (isNew) {
+                LOG.info(
+                        "making a new store in {}: this takes some seconds",
+                        config.directories().stream()
+                                .map(directory -> new File(directory).getAbsolutePath())
+                                .collect(Collectors.joining(", ")));
+            } else {
+                MetadataMarks.check(directories, accepted.olderMetadata());
+            }
+            StoreDirectory.Identity identity = directories.identity(UUID::randomUUID);
+            MetaServer meta = open(openMetadata(directories, identity, accepted.olderMetadata()));
+            this.metadata = meta;
+            warnOfTimeAhead(meta);
+            this.metadataDirectory = directories.first().path();
+            if (directories.all().size() > 1) {
+                LOG.info("the metadata in {} are in use", metadataDirectory);
+            }
+            StoreKeys storeKeys = StoreKeys.open(directories, meta.client(), accepted.lostKey(), secure);
+            ClusterKey key = storeKeys.clusterKey();
+            RootKeys roots = EncryptionRoots.withOwn(config.encryption(), key, secure);
+            EncryptionRoots.warnOfReadableFiles(config.encryption());
+            this.root = storeKeys.findRoot(environment, meta.client(), secure);
+            madeRoot = madeCredentials().filter(_ -> isNew);
+
+            RepairQueue repairs = new RepairQueue(Ticker.SYSTEM);
+            SystemGroup group = new SystemGroup(meta.client(), WallClock.SYSTEM, secure);
+            // Before the disks, as the map knows which of them were where.
+            List<DiskConfig> disks = disks(directories, identity, group.map());
+            SharedFileSystems shared = SharedFileSystems.of(disks);
+            DataServer data = open(openDisks(disks, shared, identity, repairs, secure));
+            this.data = data;
+            ChunkStores stores = node -> node.equals(identity.node()) ? Optional.of(data.chunks()) : Optional.empty();
+            int usable = usableDirectories(group.map());
+            StoreProtection protection =
+                    new StoreProtection(meta.client(), config.storage().protection(), usable, directories.isNew());
+            String policy = protection.scheme().toString();
+            ClusterBootstrap.Ready ready = new ClusterBootstrap(meta.client(), WallClock.SYSTEM, secure)
+                    .run(identity.cluster(), node(identity), data.disks(), policy);
+            data.chunks().refuseChanges(false);
+            protection.note();
+            LOG.info(
+                    "{}",
+                    StoreProtection.describe(
+                            protection.scheme(), usable, ready.map().volumes().values()));
+
+            BufferPool buffers = BufferPool.ofTotalBytes(
+                    BufferPool.DEFAULT_BUFFER_BYTES, config.memory().buffers().bytes());
+            Metrics metrics = open(new Metrics());
+            metrics.observe(data);
+            metrics.observe(meta);
+            metrics.observe(buffers);
+            // Not beside the directory of the metadata, because earlier releases refuse a store that has anything else
+            // there.
+            AuditTrail audit = open(AuditStart.of(
+                    config.audit(),
+                    config.outbound(),
+                    "server",
+                    directories.first().existing(StoreDirectory.META),
+                    WallClock.SYSTEM::now));
+            metrics.observe(audit);
+            Gateway gateway = new Gateway(
+                    gatewaySettings(policy),
+                    new Gateway.Parts(
+                            meta.client(),
+                            stores,
+                            new MissingChunks(stores),
+                            new SecretSealer(key.sealer(secure)),
+                            roots,
+                            buffers,
+                            metrics.requests(),
+                            audit,
+                            config.outbound().guards(),
+                            FederationFiles.load(
+                                    config.federation(),
+                                    config.tls(),
+                                    config.s3().listen()),
+                            () -> MetadataReadiness.notReady(meta),
+                            () -> hasAllCopies(meta),
+                            metrics::scrape,
+                            () -> ClusterMap.EMPTY,
+                            Optional::empty,
+                            WallClock.SYSTEM::now,
+                            ThreadLocalRandom::current,
+                            secure));
+            gateway.accounts().ensureRootKey(ready.root().id(), root.accessKey(), root.secretKey());
+            storeKeys.noteRoot(root);
+            metrics.observe(gateway);
+            metrics.observeMap(() -> map(gateway));
+            metrics.observeCluster(() -> map(gateway));
+            RunningRepair repair = open(data.startRepair(
+                    identity.node(),
+                    stores,
+                    () -> map(gateway),
+                    group,
+                    new RepairEngine.Pace(
+                            REPAIR_BYTES_PER_SECOND, config.storage().crossCheckPeriod()),
+                    repairs));
+            open(data.awaitMissingDisks(identity.node(), group));
+            open(new MetadataSpaceReclaimer(data::disks, meta::giveBackSpace).start());
+            metrics.observe(repair.engine());
+            meta.startBackground(
+                    stores,
+                    WallClock.SYSTEM,
+                    Ticker.SYSTEM,
+                    secure,
+                    () -> List.of(policy),
+                    Background.Pace.DEFAULT,
+                    config.lifecycle().pace(),
+                    config.backup());
+
+            meta.scrubber().start(config.storage().scrubPeriod());
+            this.copies = open(MetadataCopies.start(meta, directories, storeKeys, identity.cluster()));
+            if (directories.isNew()) {
+                copies.awaitAll(FIRST_COPIES);
+            }
+            open(MetadataMarks.start(meta, directories.all()));
+            directories.founded();
+            BackupSource source = new BackupSource(
+                    meta,
+                    new MetaServerIdentity(identity.cluster(), identity.node()),
+                    ProgramVersion.text(),
+                    config.directories(),
+                    storeKeys::belongings);
+            metrics.observe(open(BackupWorker.start(source, gateway.backups(), () -> map(gateway), WallClock.SYSTEM)));
+            open(HungDirectory.withDeadline(
+                    gateway.startAccessLogs(identity.node(), directories.first().existing(StoreDirectory.META))));
+            open(gateway.domains().start());
+            this.endpoints = new GatewayEndpoints(
+                    config.s3(),
+                    config.admin(),
+                    config.tls(),
+                    new GatewayEndpoints.Parts(
+                            gateway, storeKeys.files(), open(EventLoops.start("s3")), metrics, this::open));
+            new StartNotes(gateway.clusterSwitches(), config.s3(), config.tls().enabled()).log();
+            ProgramVersion.logUnfinishedUpgrade(meta.client());
+            open(gateway.watchRootKeys());
+            open(gateway.followPurges());
+            open(gateway.identities().start());
+            open(gateway.startRewraps(identity.node()));
+            open(gateway.startCoding(identity.node()));
+            open(gateway.watchDirectory(identity.node()));
+            started = true;
+        } finally {
+            if (!started) {
+                close();
+                // Nobody was shown the key pair: the next start makes another one.
+                madeRoot.ifPresent(made ->
+                        directories.all().forEach(directory -> made.forget(directory.existing(StoreDirectory.KEYS))));
+                directories.undoFounding();
+            }
+        }
+    }
+
+    /**
+     * Starts a store and returns when it can serve.
+     *
+     * @throws StartException with one line that says why it can't; nothing is left running
+     */
+    public static CofferServer start(ServerConfig config, Map<String, String> environment)
+            throws StartException, InterruptedException {
+        return start(config, environment, AcceptedLosses.NONE);
+    }
+
+    /** The same in spite of losses that the operator cannot undo. */
+    public static CofferServer start(ServerConfig config, Map<String, String> environment, AcceptedLosses accepted)
+            throws StartException, InterruptedException {
+        return start(config, environment, accepted, Optional.empty(), List.of());
+    }
+
+    private static CofferServer start(
+            ServerConfig config,
+            Map<String, String> environment,
+            AcceptedLosses accepted,
+            Optional<String> failedMetadata,
+            List<HungDirectory> hung)
+            throws StartException, InterruptedException {
+        try {
+            return new CofferServer(config, environment, accepted, failedMetadata, hung);
+        } catch (StartException | InterruptedException | RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            LOG.debug("start failed", e);
+            throw new StartException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static Stream<Throwable> failures(MetaServer meta) {
+        return meta.status().stream().flatMap(group -> group.failure().stream());
+    }
+
+    /** A command that the rules fail on fails in every directory, and a disk that is full isn't broken. */
+    private static boolean isOfDisk(Throwable why) {
+        return why instanceof IOException && !NoSpaceException.isBehind(why);
+    }
+
+    /** Whether the metadata in use are damaged or their disk has failed, and another directory has all of them. */
+    public boolean canGoOnElsewhere() throws InterruptedException {
+        boolean failed = failures(metadata).anyMatch(CofferServer::isOfDisk);
+        return (failed ? metadata.hasCopy() : metadata.hasBetterCopy())
+                // Asked last: groups that are being closed look like failed ones.
+                && !closing;
+    }
+
+    /** If the disk of the metadata in use has hung for long and another directory has them all, closes the store without waiting for that disk. */
+    public boolean closeIfHung() throws IOException, InterruptedException {
+        if (closing || !metadata.abandonHungDisk() || closing) {
+            return false;
+        }
+        LOG.error("the disk of the metadata in use does not answer: starting again without {}", metadataDirectory);
+        opened.remove(metadata);
+        close();
+        hung.add(HungDirectory.leave(directories, metadata, data));
+        return true;
+    }
+
+    /** Opens the disks of the directories that had hung and answer again, and gives them a new copy of the metadata. */
+    public void takeBackHung() {
+        for (HungDirectory one : List.copyOf(hung)) {
+            directories.takeBack(one).ifPresent(directory -> {
+                hung.remove(one);
+                data.lookFor(directory.pathOf(StoreDirectory.DISK));
+                copies.add(directory);
+            });
+        }
+    }
+
+    /** Starts a store in the place of this one, which was closed, at the same addresses and with the metadata of another directory. */
+    public CofferServer startElsewhere(Map<String, String> environment) throws StartException, InterruptedException {
+        ServerConfig same = config.withS3(new HostPort(config.s3().address().host(), s3().getPort()))
+                .withAdmin(new HostPort(config.admin().address().host(), admin().getPort()));
+        return start(same, environment, AcceptedLosses.NONE, Optional.of(metadataDirectory), hung);
+    }
+
+    public URI s3() {
+        return endpoints.s3();
+    }
+
+    public URI admin() {
+        return endpoints.admin();
+    }
+
+    /** All its addresses, for people and scripts. */
+    public String describeEndpoints() {
+        return endpoints.describe();
+    }
+
+    /** The root account's key pair if it was made just now, to be shown this once. */
+    public Optional<RootCredentials> madeCredentials() {
+        return root.made() ? Optional.of(root) : Optional.empty();
+    }
+
+    /** Finishes the requests in flight, then stops everything. */
+    @Override
+    public void close() {
+        closing = true;
+        while (!opened.isEmpty()) {
+            AutoCloseable last = opened.pop();
+            try {
+                if (last instanceof HttpServer server) {
+                    server.close(DRAIN_TIMEOUT);
+                } else {
+                    last.close();
+                }
+            } catch (Exception e) {
+                LOG.warn("{} did not close cleanly", last.getClass().getSimpleName(), e);
+            }
+        }
+    }
+
+    private <T extends AutoCloseable> T open(T part) {
+        opened.push(part);
+        return part;
+    }
+
+    /** An empty mount point must not raise the number of copies, which would stop the start, nor lower the number that the store has had. */
+    private int usableDirectories(ClusterMap map) {
+        int given = config.directories().size();
+        int unmounted = (int)
+                directories.all().stream().filter(StoreDirectory::awaitsMount).count();
+        int widest = map.volumes().values().stream()
+                .mapToInt(volume -> volume.scheme().width())
+                .max()
+                .orElse(1);
+        return Math.min(given, Math.max(given - unmounted, widest));
+    }
+
+    private static List<DiskConfig> disks(
+            StoreDirectories directories, StoreDirectory.Identity identity, ClusterMap known) {
+        return directories.all().stream()
+                .map(directory -> DiskConfig.of(directory.pathOf(StoreDirectory.DISK), identity.node(), known))
+                .toList();
+    }
+
+    /** The store as its cluster map has it. */
+    static Node node(StoreDirectory.Identity identity) {
+        return new Node(identity.node(), LOCATION, "");
+    }
+
+    /** Whether the loss of any directory would leave all metadata. */
+    private boolean hasAllCopies(MetaServer meta) {
+        try {
+            long complete = askingCopies.call(meta::copies).stream()
+                    .filter(copy -> copy.role() != CopySet.Role.BEHIND)
+                    .count();
+            return complete >= config.directories().size() && !meta.isDamaged();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Opens the metadata in the first directory that has all of them and whose disk lets them be used. */
+    private MetaServer openMetadata(
+            StoreDirectories directories, StoreDirectory.Identity identity, boolean olderMetadata)
+            throws StartException, IOException, InterruptedException {
+        MetaServerConfig alone = MetaServerConfig.alone(new MetaServerIdentity(identity.cluster(), identity.node()))
+                .withRaft(config.recovery().raft());
+        UnusableMetadata unusable = new UnusableMetadata();
+        while (true) {
+            String used = directories.first().path();
+            try {
+                MetaServer meta =
+                        lead(MetaServer.open(alone, directories.metadata(), WallClock.SYSTEM, Ticker.SYSTEM), used);
+                if (!directories.isNew() && meta.hasCopy()) {
+                    meta.scrubber().scrubInUse(VERIFIED_AT_START_BYTES);
+                }
+                if (!meta.hasBetterCopy() || !directories.passOverFirst()) {
+                    return meta;
+                }
+                closeFailed(meta, used);
+                LOG.error(
+                        "the metadata in {} are damaged; those in {} are used",
+                        used,
+                        directories.first().path());
+            } catch (AlreadyLockedException | UnknownVersionException e) {
+                throw e;
+            } catch (IOException e) {
+                String reason = unusable.add(used, e);
+                if (!directories.passOverFirst()) {
+                    throw unusable.refusal(e);
+                }
+                LOG.error(
+                        "{}; those in {} are used", reason, directories.first().path());
+                MetadataMarks.check(directories, olderMetadata);
+            }
+        }
+    }
+
+    /**
+     * Waits until the metadata can be used; closes them if they can't.
+     *
+     * @throws IOException if their disk has failed
+     */
+    private static MetaServer lead(MetaServer meta, String directory)
+            throws StartException, IOException, InterruptedException {
+        boolean leads = false;
+        try {
+            meta.awaitLeaders(LEADER_TIMEOUT);
+            leads = true;
+            return meta;
+        } catch (TimeoutException | IOException e) {
+            Throwable why = failures(meta).findFirst().orElse(e);
+            String reason = why instanceof TimeoutException
+                    ? "no leader after " + LEADER_TIMEOUT.toSeconds() + " seconds"
+                    : String.valueOf(why.getMessage());
+            String message = "the metadata in " + directory + " can't be used: " + reason;
+            if (isOfDisk(why)) {
+                throw new IOException(message, why);
+            }
+            throw new StartException(message, why);
+        } finally {
+            if (!leads) {
+                closeFailed(meta, directory);
+            }
+        }
+    }
+
+    /** The time of the metadata never goes back: after a clock that was ahead was put right, it waits until the clock has caught up. */
+    private static void warnOfTimeAhead(MetaServer meta) {
+        Instant now = WallClock.SYSTEM.now();
+        Instant reached = Instant.ofEpochMilli(meta.client().birthMillis(now.toEpochMilli()));
+        if (reached.isAfter(now.plus(TOLERATED_AHEAD))) {
+            LOG.warn(
+                    "the clock of this host was ahead when the store ran before, or is behind now: what is written gets the date {}"
+                            + " until the clock has reached it",
+                    reached);
+        }
+    }
+
+    private static void closeFailed(MetaServer meta, String directory) {
+        try {
+            meta.close();
+        } catch (IOException e) {
+            LOG.warn("the metadata in {} did not close cleanly", directory, e);
+        }
+    }
+
+    private DataServer openDisks(
+            List<DiskConfig> disks,
+            SharedFileSystems shared,
+            StoreDirectory.Identity identity,
+            RepairQueue repairs,
+            SecureRandom random)
+            throws StartException, DiskRefusedException {
+        DataServerOptions defaults = DataServerOptions.DEFAULT;
+        MaintenanceRates rates = defaults.maintenance();
+        DataServerOptions options = new DataServerOptions(
+                defaults.disk(),
+                defaults.indexMemoryBytes(),
+                defaults.bufferBytes(),
+                new MaintenanceRates(
+                        rates.compactBytesPerSecond(), config.storage().scrubPeriod(), rates.maxScrubBytesPerSecond()));
+        DataServer data = DataServer.openUnregistered(
+                disks,
+                identity.cluster(),
+                identity.node(),
+                options,
+                new DataServer.Surroundings(
+                        // Each disk has metadata, too.
+                        path -> shared.at(path).keeping(MetaServer::reserveBytes),
+                        WallClock.SYSTEM,
+                        Ticker.SYSTEM,
+                        random,
+                        repairs));
+        // Where the only disk is missing, inlined objects are served, and an operator can say that it is lost.
+        if (data.disks().isEmpty() && !data.unavailable().stream().anyMatch(DataServer.Unavailable::missing)) {
+            String reason = data.unavailable().getFirst().reason();
+            data.close();
+            throw new StartException("no disk can be used: " + reason);
+        }
+        return data;
+    }
+
+    private Gateway.Settings gatewaySettings(String policy) {
+        Switches switches = Switches.of(config.switches());
+        return new Gateway.Settings(
+                config.s3().settings(),
+                config.s3().signatures(switches),
+                new ObjectWriter.Settings((int) config.storage().inlineLimit().bytes(), EXTENT_LIMIT, policy),
+                encryption(switches, config.encryption()),
+                config.switches(),
+                config.metadata().deadline(),
+                ProgramVersion.text(),
+                "",
+                config.cache().settings());
+    }
+
+    /** How a gateway with this configuration encrypts. */
+    public static Gateway.Encryption encryption(Switches switches, ServerConfig.Encryption encryption) {
+        return new Gateway.Encryption(switches.get(Switch.REGION), encryption.customerKeys(), encryption.rewrapRate());
+    }
+
+    private static ClusterMap map(Gateway gateway) {
+        try {
+            return gateway.map();
+        } catch (RequestException e) {
+            return ClusterMap.EMPTY;
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.coffer.deploy.single;
+
+import io.coffer.common.concurrent.Threads;
+import io.coffer.common.io.IsolatedCalls;
+import io.coffer.dataserver.DataServer;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.role.DirectoryProbe;
+import io.coffer.metaserver.MetaServer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A directory that a store goes on without, because its disk hung at a start or while its metadata were in use. In the second case, those metadata
+ * and its disk with chunks stay open until it answers, and no other store of this process touches it before they are closed. Thread-safe.
+ */
+final class HungDirectory {
+    private static final Logger LOG = LoggerFactory.getLogger(HungDirectory.class);
+    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(20);
+    private static final Duration DISK_PATIENCE = Duration.ofSeconds(10);
+
+    private final String path;
+    private final IsolatedCalls calls = new IsolatedCalls("hung-directory", DISK_PATIENCE);
+
+    /** Null until its disk has answered and nothing in it is open. */
+    private volatile @Nullable StoreDirectory free;
+
+    HungDirectory(String path) {
+        this.path = path;
+    }
+
+    /** Returns the directories that were known to hang, and those of the others that do not answer now. */
+    static List<HungDirectory> among(List<String> paths, List<HungDirectory> known) throws InterruptedException {
+        List<HungDirectory> all = new ArrayList<>(known);
+        List<String> inside = List.of(StoreDirectory.DISK, StoreDirectory.META, StoreDirectory.KEYS);
+        for (DirectoryProbe probe : DirectoryProbe.hanging(without(known, paths), inside)) {
+            HungDirectory hung = new HungDirectory(probe.path());
+            probe.whenAnswered(hung::inspect);
+            all.add(hung);
+        }
+        return all;
+    }
+
+    /** Notes that the disk of a directory that was never opened has answered. */
+    void inspect() {
+        try {
+            free = StoreDirectory.at(path);
+        } catch (StartException e) {
+            refuse(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Leaves the directory in use, and returns when the others are free.
+     *
+     * @param metadata abandoned and still open
+     * @param data closed, except for disks that hang
+     */
+    static HungDirectory leave(StoreDirectories directories, MetaServer metadata, DataServer data)
+            throws InterruptedException {
+        StoreDirectory left = directories.first();
+        HungDirectory hung = new HungDirectory(left.path());
+        Threads.PLATFORM
+                .unstarted("close-hung", () -> hung.close(left, metadata, data))
+                .start();
+        for (StoreDirectory other : directories.all()) {
+            if (other != left) {
+                data.awaitClosed(other.pathOf(StoreDirectory.DISK));
+            }
+        }
+        return hung;
+    }
+
+    private void close(StoreDirectory directory, MetaServer metadata, DataServer data) {
+        try {
+            metadata.close();
+        } catch (IOException e) {
+            LOG.warn("the metadata in {} did not close cleanly", directory.path(), e);
+        }
+        try {
+            data.awaitClosed(directory.pathOf(StoreDirectory.DISK));
+            free = directory;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The directory, once its disk has answered and the store that left it has given it back. */
+    Optional<StoreDirectory> answering() {
+        return Optional.ofNullable(free);
+    }
+
+    /** Leaves it out until the process ends. */
+    void refuse(String why) {
+        LOG.error("{} answers again, but stays left out: {}", path, why);
+        free = null;
+    }
+
+    /** For calls that read the directory, which may hang again. */
+    IsolatedCalls calls() {
+        return calls;
+    }
+
+    String path() {
+        return path;
+    }
+
+    /** The paths that are not those of hung directories. */
+    static List<String> without(List<HungDirectory> hung, List<String> paths) {
+        return paths.stream()
+                .filter(path -> hung.stream().noneMatch(one -> one.path.equals(path)))
+                .toList();
+    }
+
+    /** For a part of a store that writes files of its own beside the metadata when it closes: it is waited for only until a deadline. */
+    static AutoCloseable withDeadline(AutoCloseable part) {
+        return () -> {
+            Thread closing = Threads.PLATFORM.unstarted("close-part", () -> {
+                try {
+                    part.close();
+                } catch (Exception e) {
+                    LOG.warn("a part of the store did not close cleanly", e);
+                }
+            });
+            closing.start();
+            if (!closing.join(CLOSE_PATIENCE)) {
+                LOG.warn("a part of the store is not closed, because its disk does not answer");
+            }
+        };
+    }
+}

@@ -1,0 +1,154 @@
+package io.coffer.deploy.single;
+
+import io.coffer.common.concurrent.NamedThreads;
+import io.coffer.common.id.ClusterId;
+import io.coffer.common.io.IsolatedCalls;
+import io.coffer.deploy.config.StartException;
+import io.coffer.metaserver.MetaServer;
+import io.coffer.metaserver.consensus.CopySet;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a copy of the metadata, and of what belongs to them, in every directory of a store. A directory gets one when its disk is one of the store's:
+ * nothing is written where a disk isn't mounted.
+ */
+final class MetadataCopies implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataCopies.class);
+
+    /** How soon a disk that was replaced gets a copy. */
+    private static final Duration PERIOD = Duration.ofSeconds(5);
+
+    private static final Duration DISK_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofMillis(10);
+
+    private final MetaServer meta;
+    private final StoreDirectories directories;
+    private final StoreDirectory holder;
+    private final StoreKeys keys;
+    private final List<StoreDirectory> others = new CopyOnWriteArrayList<>();
+    private final ClusterId cluster;
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(new NamedThreads("metadata-copies"));
+
+    /** By directory, as of the last look, so that each is told once. Used by the one thread alone. */
+    private final Map<String, String> problems = new HashMap<>();
+
+    /** By directory, so that one that hangs does not keep the others from getting a copy. Used by the one thread alone. */
+    private final Map<String, IsolatedCalls> keeping = new HashMap<>();
+
+    private final IsolatedCalls dropping = new IsolatedCalls("metadata-missing", DISK_PATIENCE);
+    private final IsolatedCalls repairing = new IsolatedCalls("key-repair", DISK_PATIENCE);
+
+    private MetadataCopies(MetaServer meta, StoreDirectories directories, StoreKeys keys, ClusterId cluster) {
+        this.meta = meta;
+        this.directories = directories;
+        this.holder = directories.first();
+        this.keys = keys;
+        directories.all().stream().filter(directory -> directory != holder).forEach(others::add);
+        this.cluster = cluster;
+    }
+
+    /** Begins to keep copies. The disks are open. */
+    static MetadataCopies start(MetaServer meta, StoreDirectories directories, StoreKeys keys, ClusterId cluster) {
+        MetadataCopies copies = new MetadataCopies(meta, directories, keys, cluster);
+        copies.schedule();
+        return copies;
+    }
+
+    private void schedule() {
+        thread.scheduleWithFixedDelay(this::keep, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Keeps a copy in a directory that was left out at the start, too. */
+    void add(StoreDirectory directory) {
+        others.add(directory);
+    }
+
+    private void keep() {
+        if (!others.isEmpty()) {
+            keepCopies();
+        }
+        try {
+            repairing.run(keys::repair);
+            problems.remove(holder.path());
+        } catch (IOException | RuntimeException e) {
+            String problem = String.valueOf(e.getMessage());
+            if (!problem.equals(problems.put(holder.path(), problem))) {
+                LOG.warn("the keys in {} can't be verified or replaced: {}", holder.path(), problem);
+            }
+        }
+    }
+
+    private void keepCopies() {
+        try {
+            dropping.run(meta::dropMissingCopies);
+        } catch (IOException e) {
+            LOG.debug("a directory with metadata doesn't answer", e);
+        } catch (RuntimeException e) {
+            LOG.warn("can't tell whether the copies of the metadata are where they were", e);
+        }
+        for (StoreDirectory directory : others) {
+            try {
+                keeping.computeIfAbsent(directory.path(), _ -> new IsolatedCalls("metadata-copy", DISK_PATIENCE))
+                        .run(() -> keepIn(directory));
+                problems.remove(directory.path());
+            } catch (IOException | RuntimeException e) {
+                String problem = String.valueOf(e.getMessage());
+                if (!problem.equals(problems.put(directory.path(), problem))) {
+                    LOG.warn("no copy of the metadata can be kept in {}: {}", directory.path(), problem);
+                }
+            }
+        }
+    }
+
+    private void keepIn(StoreDirectory directory) throws IOException {
+        try {
+            if (directory.clusterOfChunks().equals(Optional.of(cluster))) {
+                directories.requireReplaceable(directory);
+                keys.copyTo(directory);
+                // A call that has hung until after the stop must not lock the directory again.
+                if (!thread.isShutdown()) {
+                    meta.keepCopyIn(directory.inside(StoreDirectory.META));
+                }
+            }
+        } catch (StartException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Waits until every directory has a copy, for a new store; goes on without those that take longer. */
+    void awaitAll(Duration atMost) throws InterruptedException {
+        long since = System.nanoTime();
+        while (meta.copies().stream()
+                        .filter(copy -> copy.role() != CopySet.Role.BEHIND)
+                        .count()
+                <= others.size()) {
+            if (System.nanoTime() - since > atMost.toNanos()) {
+                LOG.warn("not every directory has a copy of the metadata yet");
+                return;
+            }
+            Thread.sleep(POLL);
+        }
+    }
+
+    /** A disk that hangs isn't waited for. */
+    @Override
+    public void close() throws InterruptedException {
+        thread.shutdown();
+        if (!thread.awaitTermination(CLOSE_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+            LOG.warn("a directory with metadata doesn't answer");
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package io.coffer.deploy.single;
+
+import io.coffer.common.concurrent.NamedThreads;
+import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.io.DamagedFileException;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.IsolatedCalls;
+import io.coffer.dataserver.format.DiskIdentity;
+import io.coffer.deploy.config.StartException;
+import io.coffer.metaserver.MetaServer;
+import io.coffer.metaserver.consensus.StoredGroups;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells every disk now and then how far the metadata are, and looks at a start whether these are the same or later ones. */
+final class MetadataMarks implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataMarks.class);
+
+    /** So much work may be missing in an old copy of the metadata that is taken for the current one, if the process was killed. */
+    private static final Duration PERIOD = Duration.ofMinutes(1);
+
+    private static final Duration DISK_PATIENCE = Duration.ofSeconds(10);
+
+    private final MetaServer meta;
+    private final List<StoreDirectory> directories;
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(new NamedThreads("metadata-marks"));
+
+    /** By directory, so that one that hangs holds up neither the others nor the stop. Used by the one thread alone, as is the next. */
+    private final Map<String, IsolatedCalls> writing = new TreeMap<>();
+
+    private MetadataMark last = new MetadataMark(Map.of());
+
+    private MetadataMarks(MetaServer meta, List<StoreDirectory> directories) {
+        this.meta = meta;
+        this.directories = directories;
+    }
+
+    /**
+     * Refuses metadata that are older than what a disk knows of. Passes over those that only look older because their log is damaged. Changes no file.
+     *
+     * @param accepted whether the operator knows that they are
+     */
+    static void check(StoreDirectories directories, boolean accepted) throws StartException {
+        UnusableMetadata unusable = new UnusableMetadata();
+        while (true) {
+            StoreDirectory holder = directories.first();
+            try {
+                requireCurrent(holder, directories.all(), accepted);
+                return;
+            } catch (DamagedFileException e) {
+                String reason = unusable.add(holder.path(), e);
+                if (!directories.passOverFirst()) {
+                    throw new StartException(String.valueOf(unusable.refusal(e).getMessage()), e);
+                }
+                LOG.error(
+                        "{}; those in {} are used", reason, directories.first().path());
+            } catch (IOException e) {
+                throw new StartException("can't read the metadata in " + holder.path() + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    private static void requireCurrent(StoreDirectory holder, List<StoreDirectory> all, boolean accepted)
+            throws StartException, IOException {
+        ClusterId cluster = holder.identity().orElseThrow().cluster();
+        FileSystem metadata = holder.existing(StoreDirectory.META);
+        Map<GroupId, Long> stored = StoredGroups.lastEntries(metadata, cluster);
+        for (StoreDirectory directory : all) {
+            if (isAhead(directory, stored)) {
+                StoredGroups.verifyOpenSegments(metadata, cluster);
+                String found =
+                        "the metadata in " + holder.path() + " are older than the objects in " + directory.path();
+                if (!accepted) {
+                    throw new StartException(found + ": an old copy. Bring the current ones back, or give"
+                            + " --accept-older-metadata to go on without what was written since");
+                }
+                LOG.warn("{}, which is accepted: what was written since is lost", found);
+                return;
+            }
+        }
+    }
+
+    private static boolean isAhead(StoreDirectory directory, Map<GroupId, Long> stored) {
+        try {
+            return MetadataMark.read(directory.existing(StoreDirectory.DISK))
+                    .filter(mark -> mark.isAheadOf(stored))
+                    .isPresent();
+        } catch (IOException e) {
+            // Other disks know as well, and this one may be failing.
+            LOG.warn("{} can't tell how old the metadata may be: {}", directory.path(), e.getMessage());
+            return false;
+        }
+    }
+
+    /** Begins to tell the disks: at once, now and then, and when it is closed. */
+    static MetadataMarks start(MetaServer meta, List<StoreDirectory> directories) {
+        MetadataMarks marks = new MetadataMarks(meta, directories);
+        marks.thread.scheduleWithFixedDelay(marks::write, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+        return marks;
+    }
+
+    private void write() {
+        Map<GroupId, Long> entries = new TreeMap<>();
+        for (MetaServer.GroupStatus group : meta.status()) {
+            if (group.appliedIndex() >= 0) {
+                entries.put(group.group(), group.appliedIndex());
+            }
+        }
+        MetadataMark mark = new MetadataMark(entries);
+        if (mark.equals(last)) {
+            return;
+        }
+        for (StoreDirectory directory : directories) {
+            FileSystem disk = directory.existing(StoreDirectory.DISK);
+            try {
+                writing.computeIfAbsent(directory.path(), _ -> new IsolatedCalls("metadata-mark", DISK_PATIENCE))
+                        .run(() -> {
+                            if (disk.exists(DiskIdentity.FILE_NAME)) {
+                                mark.write(disk);
+                            }
+                        });
+            } catch (IOException | RuntimeException e) {
+                // A failing or full disk is told of elsewhere. An older mark is a weaker guard, never a wrong one.
+                LOG.debug("{} wasn't told how far the metadata are", directory.path(), e);
+            }
+        }
+        last = mark;
+    }
+
+    /** Tells the disks once more; the metadata are still open. */
+    @Override
+    public void close() {
+        thread.execute(this::write);
+        thread.close();
+    }
+}

@@ -1,0 +1,36 @@
+package io.coffer.deploy.single;
+
+import io.coffer.deploy.config.RegionName;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.role.EncryptionRoots;
+import io.coffer.deploy.role.FederationFiles;
+import io.coffer.deploy.role.GatewayEndpoints;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.switches.Switches;
+import java.security.SecureRandom;
+import java.util.Map;
+
+/** Finds the settings and taken ports that would keep a store of one process from serving, before its start changes any file. */
+final class StartChecks {
+    private StartChecks() {}
+
+    static void requirePossible(
+            ServerConfig config, Map<String, String> environment, StoreDirectories directories, SecureRandom random)
+            throws StartException {
+        if (directories.isNew()) {
+            for (StoreDirectory directory : directories.all()) {
+                directory.requireMounted();
+            }
+            RegionName.require(Switches.of(config.switches()).get(Switch.REGION));
+            StoreProtection.ofNewStore(
+                    config.storage().protection(), config.directories().size());
+            RootCredentials.given(environment);
+            EncryptionRoots.given(config.encryption(), random);
+        }
+        RootCredentials.own(environment);
+        FederationFiles.load(config.federation(), config.tls(), config.s3().listen());
+        GatewayEndpoints.requirePossible(config.s3(), config.admin(), config.tls());
+    }
+}

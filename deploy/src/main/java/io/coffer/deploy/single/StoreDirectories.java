@@ -1,0 +1,340 @@
+package io.coffer.deploy.single;
+
+import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.io.DamagedFileException;
+import io.coffer.common.io.FileSystem;
+import io.coffer.deploy.config.StartException;
+import io.coffer.metaserver.consensus.CopyChoice;
+import java.io.File;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The directories of a store together: whether it is a new one, who it is, and where its metadata are. The order in which they are
+ * given doesn't matter.
+ *
+ * <p>A store is founded only where every directory is new. Until it can serve, each of them has a mark that says so, and what a failed or
+ * interrupted founding left is taken away again.
+ */
+final class StoreDirectories {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreDirectories.class);
+
+    private final List<StoreDirectory> all;
+
+    /** Those with a founding in them that didn't end. */
+    private final List<StoreDirectory> halfFounded;
+
+    /** Those with metadata, by their {@code meta}; empty in a new store. */
+    private final Map<FileSystem, StoreDirectory> holders;
+
+    /** Those that were empty at the start of an existing store, and whose disks may be mounted later with metadata. */
+    private final Set<StoreDirectory> unseen = ConcurrentHashMap.newKeySet();
+
+    /** Null in a new store. */
+    private final @Nullable ClusterId cluster;
+
+    /** Those whose metadata couldn't be opened. */
+    private final List<FileSystem> failed = new ArrayList<>();
+
+    /** Which of them have all metadata; null in a new store. */
+    private @Nullable CopyChoice choice;
+
+    private StoreDirectories(
+            List<StoreDirectory> all,
+            List<StoreDirectory> halfFounded,
+            Map<FileSystem, StoreDirectory> holders,
+            @Nullable ClusterId cluster,
+            @Nullable CopyChoice choice) {
+        this.all = new CopyOnWriteArrayList<>(all);
+        this.halfFounded = halfFounded;
+        this.holders = holders;
+        this.cluster = cluster;
+        this.choice = choice;
+    }
+
+    /**
+     * Looks at the directories; changes nothing. One whose disk fails is left out if others have a store.
+     *
+     * @throws StartException if they don't make a store, metadata included
+     */
+    static StoreDirectories at(List<String> paths) throws StartException {
+        List<StoreDirectory> all = new ArrayList<>();
+        List<StoreDirectory> halfFounded = new ArrayList<>();
+        List<StoreDirectory> used = new ArrayList<>();
+        StartException unreadable = null;
+        for (String path : paths) {
+            try {
+                StoreDirectory directory = StoreDirectory.at(path);
+                boolean half = directory.isHalfFounded();
+                if (half || !directory.isNew()) {
+                    (half ? halfFounded : used).add(directory);
+                }
+                all.add(directory);
+            } catch (StartException e) {
+                if (!(e.getCause() instanceof IOException) || new File(path).isFile()) {
+                    throw e;
+                }
+                LOG.warn("going on without {}: {}", path, e.getMessage());
+                unreadable = e;
+            }
+        }
+        if (unreadable != null && used.isEmpty()) {
+            throw unreadable;
+        }
+        if (used.isEmpty()) {
+            return new StoreDirectories(all, halfFounded, Map.of(), null, null);
+        }
+        Map<FileSystem, StartException> damaged = new LinkedHashMap<>();
+        Map<FileSystem, StoreDirectory> holders = holders(used, damaged);
+        StoreDirectory holder = holders.values().iterator().next();
+        ClusterId cluster = holder.identity().orElseThrow().cluster();
+        for (StoreDirectory directory : used) {
+            Optional<ClusterId> chunks = directory.clusterOfChunks();
+            if (chunks.isPresent() && !chunks.get().equals(cluster)) {
+                throw new StartException(directory.path() + " belongs to cluster " + chunks.get() + ", " + holder.path()
+                        + " to " + cluster + ": give the directories of one store");
+            }
+        }
+        try {
+            requireAnotherCopy(holders.keySet(), damaged, cluster);
+            StoreDirectories directories = new StoreDirectories(
+                    all, halfFounded, holders, cluster, CopyChoice.among(holders.keySet(), cluster));
+            all.stream()
+                    .filter(directory -> !used.contains(directory) && !halfFounded.contains(directory))
+                    .forEach(directories.unseen::add);
+            return directories;
+        } catch (IOException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** The same without those that hang. No store is founded then, because they may hold one. */
+    static StoreDirectories without(List<HungDirectory> hung, List<String> paths) throws StartException {
+        StoreDirectories answering = at(HungDirectory.without(hung, paths));
+        if (answering.isNew() && !hung.isEmpty()) {
+            throw new StartException(hung.getFirst().path() + " does not answer, and no other directory has a store");
+        }
+        return answering;
+    }
+
+    /** A directory with a damaged identity is filled again, so it must not be the only one that has everything. */
+    private static void requireAnotherCopy(
+            Set<FileSystem> intact, Map<FileSystem, StartException> damaged, ClusterId cluster)
+            throws IOException, StartException {
+        List<FileSystem> both = new ArrayList<>(intact);
+        both.addAll(damaged.keySet());
+        if (!damaged.isEmpty()
+                && CopyChoice.among(both, cluster).without(damaged.keySet()).isEmpty()) {
+            throw damaged.values().iterator().next();
+        }
+    }
+
+    /**
+     * The directories with metadata, which may be old copies.
+     *
+     * @param damaged gets those that are left out because their identity is damaged
+     */
+    private static Map<FileSystem, StoreDirectory> holders(
+            List<StoreDirectory> used, Map<FileSystem, StartException> damaged) throws StartException {
+        Map<FileSystem, StoreDirectory> holders = new LinkedHashMap<>();
+        StoreDirectory holder = null;
+        for (StoreDirectory directory : used) {
+            boolean holds = false;
+            try {
+                holds = directory.holdsMetadata();
+            } catch (StartException e) {
+                if (!(e.getCause() instanceof DamagedFileException)) {
+                    throw e;
+                }
+                LOG.warn("{}", e.getMessage());
+                damaged.put(directory.existing(StoreDirectory.META), e);
+            }
+            if (holds && !isForeign(directory)) {
+                if (holder != null && !holder.identity().equals(directory.identity())) {
+                    throw new StartException(holder.path() + " and " + directory.path()
+                            + " have metadata of different stores: give the directories of one store");
+                }
+                holder = directory;
+                holders.put(directory.existing(StoreDirectory.META), directory);
+            }
+        }
+        if (holder == null && !damaged.isEmpty()) {
+            throw damaged.values().iterator().next();
+        }
+        if (holder == null) {
+            throw new StartException(
+                    "the metadata of this store are gone: there are files of it in "
+                            + used.getFirst().path() + ", but 'meta' is missing or empty."
+                            + " Mount it, name all directories of the store, or bring it back from a backup with 'coffer restore'; a new store needs empty ones");
+        }
+        return holders;
+    }
+
+    /** Earlier releases left metadata of a store that never was beside chunks of another one, when they refused to start. */
+    private static boolean isForeign(StoreDirectory directory) throws StartException {
+        Optional<ClusterId> chunks = directory.clusterOfChunks();
+        return chunks.isPresent()
+                && !chunks.get().equals(directory.identity().orElseThrow().cluster());
+    }
+
+    /** Whether the store is founded now. */
+    boolean isNew() {
+        return choice == null;
+    }
+
+    List<StoreDirectory> all() {
+        return all;
+    }
+
+    /**
+     * Adds a directory that had hung, if it answers again. Lists from {@link #all} show it too. Its metadata will be replaced, so it is refused if a
+     * start with it would have been: they may be of another store, or have changes that those in use lack.
+     */
+    Optional<StoreDirectory> takeBack(HungDirectory hung) {
+        Optional<StoreDirectory> directory = hung.answering();
+        if (directory.isEmpty()) {
+            return directory;
+        }
+        try {
+            Optional<String> refusal = hung.calls().call(() -> refusal(hung.path()));
+            if (refusal.isPresent()) {
+                hung.refuse(refusal.get());
+                return Optional.empty();
+            }
+        } catch (IOException e) {
+            LOG.debug("{} hangs again", hung.path(), e);
+            return Optional.empty();
+        }
+        LOG.info("{} answers again", hung.path());
+        all.add(directory.get());
+        return directory;
+    }
+
+    /** Applies the check of {@link #takeBack} to a directory whose disk is there now and may have been mounted after the start. */
+    void requireReplaceable(StoreDirectory directory) throws IOException {
+        Optional<String> refusal = unseen.contains(directory) ? refusal(directory.path()) : Optional.empty();
+        if (refusal.isPresent()) {
+            throw new IOException(refusal.get());
+        }
+        unseen.remove(directory);
+    }
+
+    private Optional<String> refusal(String path) {
+        try {
+            return at(List.of(first().path(), path)).first().path().equals(path)
+                    ? Optional.of("its metadata are newer than those in use")
+                    : Optional.empty();
+        } catch (StartException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The directory whose metadata are used, or will be. */
+    StoreDirectory first() {
+        CopyChoice known = choice;
+        return known == null
+                ? all.getFirst()
+                : Objects.requireNonNull(holders.get(known.complete().getFirst()));
+    }
+
+    /** Where the metadata are. */
+    CopyChoice metadata() throws StartException {
+        CopyChoice known = choice;
+        return known == null ? new CopyChoice(List.of(first().inside(StoreDirectory.META)), List.of()) : known;
+    }
+
+    /**
+     * After the metadata in the first directory couldn't be opened: takes another one that has all of them. Looks at the directories anew, as some may
+     * have been given up since. Returns false if there is none.
+     */
+    boolean passOverFirst() {
+        return passOver(first().path());
+    }
+
+    /** The same for the directory at a path. If it is not the first one, it only loses its place among the complete copies. */
+    boolean passOver(String path) {
+        if (choice == null) {
+            return false;
+        }
+        holders.forEach((metadata, directory) -> {
+            if (directory.path().equals(path)) {
+                failed.add(metadata);
+            }
+        });
+        try {
+            Optional<CopyChoice> others = CopyChoice.among(holders.keySet(), Objects.requireNonNull(cluster))
+                    .without(failed);
+            others.ifPresent(left -> choice = left);
+            return others.isPresent();
+        } catch (IOException e) {
+            LOG.warn("no other directory has all metadata: {}", e.getMessage());
+            return false;
+        }
+    }
+
+    /** Who the store is; a new one is decided upon here. The first call that changes anything. */
+    StoreDirectory.Identity identity(Supplier<UUID> ids) throws StartException {
+        try {
+            Optional<StoreDirectory.Identity> known = isNew() ? Optional.empty() : first().identity();
+            for (StoreDirectory directory : halfFounded) {
+                if (known.isPresent()) {
+                    directory.settle(known.get().cluster());
+                } else {
+                    directory.undoFounding();
+                }
+            }
+            if (known.isPresent()) {
+                return known.get();
+            }
+            for (StoreDirectory directory : all) {
+                directory.beginFounding();
+            }
+            StoreDirectory.Identity made = new StoreDirectory.Identity(new ClusterId(ids.get()), new NodeId(ids.get()));
+            first().write(made);
+            return made;
+        } catch (IOException e) {
+            throw new StartException("can't make a store: " + e.getMessage(), e);
+        }
+    }
+
+    /** The store is complete: call before anybody is served. */
+    void founded() throws IOException {
+        if (isNew()) {
+            // The one with the metadata first: what the others have is nothing without them.
+            first().endFounding();
+            for (StoreDirectory directory : all) {
+                if (directory != first()) {
+                    directory.endFounding();
+                }
+            }
+        }
+    }
+
+    /** After a start that failed: leaves nothing of a store that it was about to found. */
+    void undoFounding() {
+        for (StoreDirectory directory : isNew() ? all : List.<StoreDirectory>of()) {
+            try {
+                directory.undoFounding();
+            } catch (IOException e) {
+                LOG.warn(
+                        "{} keeps parts of a store that was not founded; the next start removes them",
+                        directory.path(),
+                        e);
+            }
+        }
+    }
+}

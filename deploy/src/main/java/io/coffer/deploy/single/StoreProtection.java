@@ -1,0 +1,125 @@
+package io.coffer.deploy.single;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.time.WallClock;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.role.DefaultPolicy;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.NamedValue;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+
+/**
+ * Decides the scheme of a store of one process, for the buckets that have no policy of their own. The configuration has the last word. Without
+ * it the number of directories decides, but an existing store never changes between copies and an erasure code by itself: one that has a
+ * code notes it as its {@link DefaultPolicy}.
+ */
+final class StoreProtection {
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private final MetadataService metadata;
+    private final NamedValue<String> defaultPolicy;
+    private final Optional<String> noted;
+    private final ProtectionScheme scheme;
+
+    /**
+     * @param configured empty if the configuration names none
+     * @throws StartException if the store can't have the configured scheme
+     */
+    StoreProtection(MetadataClient client, String configured, int directories, boolean isNew)
+            throws StartException, RequestException {
+        this.metadata = new MetadataService(client, WallClock.SYSTEM::now, ThreadLocalRandom::current, TIMEOUT);
+        this.defaultPolicy = NamedValue.ofText(metadata, DefaultPolicy.NAME);
+        this.noted = Optional.of(defaultPolicy.read().value()).filter(text -> !text.isEmpty());
+        if (isNew) {
+            this.scheme = ofNewStore(configured, directories);
+        } else if (configured.isEmpty()) {
+            this.scheme = noted.map(ProtectionScheme::parse)
+                    .filter(ProtectionScheme.ErasureCoded.class::isInstance)
+                    .orElse(ProtectionScheme.automaticCopies(directories));
+        } else {
+            this.scheme = ProtectionScheme.parse(configured);
+            requirePossibleCode(directories);
+        }
+    }
+
+    /** @throws StartException if there are too few directories for the configured scheme */
+    static ProtectionScheme ofNewStore(String configured, int directories) throws StartException {
+        ProtectionScheme scheme =
+                configured.isEmpty() ? ProtectionScheme.automatic(directories) : ProtectionScheme.parse(configured);
+        requireDirectories(scheme, directories);
+        return scheme;
+    }
+
+    private static void requireDirectories(ProtectionScheme scheme, int directories) throws StartException {
+        if (scheme.width() > directories) {
+            throw new StartException("storage.protection is " + scheme + ", which takes " + scheme.width()
+                    + " directories on different disks; there " + (directories == 1 ? "is 1" : "are " + directories));
+        }
+    }
+
+    /** A store that has the code already starts with fewer directories, too: it may have lost some. */
+    private void requirePossibleCode(int directories) throws StartException, RequestException {
+        if (!(scheme instanceof ProtectionScheme.ErasureCoded) || isNoted()) {
+            return;
+        }
+        if (!metadata.hasReached(KnownVersions.ERASURE_CODES)) {
+            throw new StartException("storage.protection is " + scheme + ", which needs version "
+                    + KnownVersions.ERASURE_CODES
+                    + " of the store: start it with the protection that it had, and finish"
+                    + " the upgrade with 'coffer admin upgrade finish' first");
+        }
+        requireDirectories(scheme, directories);
+    }
+
+    ProtectionScheme scheme() {
+        return scheme;
+    }
+
+    /** Notes the scheme for the next start. Called once the store has volumes of it. */
+    void note() throws RefusedException, RequestException {
+        if (!isNoted() && (noted.isPresent() || scheme instanceof ProtectionScheme.ErasureCoded)) {
+            defaultPolicy.update(_ -> scheme.toString());
+        }
+    }
+
+    /** The line that tells an operator what the store has. Volumes from before, or of other policies, may bear fewer losses than the scheme. */
+    static String describe(ProtectionScheme scheme, int directories, Collection<Volume> volumes) {
+        String bears = switch (scheme.losses()) {
+            case 0 -> "the loss of a disk loses data";
+            case 1 -> "it survives the loss of any one disk";
+            default -> "it survives the loss of any " + scheme.losses() + " disks";
+        };
+        String weaker = volumes.stream()
+                .map(Volume::scheme)
+                .filter(other -> other.losses() < scheme.losses())
+                .map(ProtectionScheme::toString)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return "protection: %s on %d %s; %s%s"
+                .formatted(
+                        scheme,
+                        directories,
+                        directories == 1 ? "directory" : "directories",
+                        bears,
+                        weaker.isEmpty() ? "" : ", except in the volumes of " + weaker);
+    }
+
+    private boolean isNoted() {
+        return noted.isPresent() && ProtectionScheme.parse(noted.get()).equals(scheme);
+    }
+}

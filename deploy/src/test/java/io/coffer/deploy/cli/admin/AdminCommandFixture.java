@@ -1,0 +1,107 @@
+package io.coffer.deploy.cli.admin;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.gateway.access.auth.AuthSettings;
+import io.coffer.gateway.access.auth.Authenticator;
+import io.coffer.gateway.access.auth.Credential;
+import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.admin.AdminService;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Headers;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs commands against a server that answers what it is told and verifies every signature. */
+abstract class AdminCommandFixture {
+    private static final Account ROOT =
+            new Account(new AccountId("000000000001"), "f".repeat(64), "root", "", true, true, 0);
+
+    private final Authenticator authenticator = new Authenticator(
+            AuthSettings.DEFAULT.withServices(List.of(AdminService.SIGNING_SERVICES.getFirst())),
+            key -> Optional.of(new Credential(key, Secret.of("the-secret"), ROOT, true)));
+    final List<String> requests = new ArrayList<>();
+    final Map<String, String> answers = new HashMap<>();
+    final StringWriter out = new StringWriter();
+    final StringWriter err = new StringWriter();
+    final Map<String, String> environment = new HashMap<>();
+    HttpServer server;
+
+    @TempDir
+    Path working;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", this::answer);
+        server.start();
+        environment.put(
+                "COFFER_ADMIN", "http://127.0.0.1:" + server.getAddress().getPort());
+        environment.put("COFFER_ROOT_ACCESS_KEY", "ROOT");
+        environment.put("COFFER_ROOT_SECRET_KEY", "the-secret");
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+        String target = exchange.getRequestURI().toString();
+        String request = exchange.getRequestMethod() + " " + target;
+        Headers.Builder headers = new Headers.Builder();
+        exchange.getRequestHeaders().forEach((name, values) -> values.forEach(value -> headers.add(name, value)));
+        String answer;
+        int status = 200;
+        try {
+            authenticator.authenticate(
+                    Request.parse(exchange.getRequestMethod(), target, headers.build(), null),
+                    System.currentTimeMillis());
+            requests.add(body.isEmpty() ? request : request + " " + body);
+            answer = answers.getOrDefault(request, "");
+            if (answer.startsWith("!")) {
+                status = 409;
+                answer = answer.substring(1);
+            } else if (answer.isEmpty()) {
+                status = 204;
+            }
+        } catch (RequestException e) {
+            status = 403;
+            answer = "{\"error\":{\"code\":\"x\",\"message\":\"" + e.getMessage() + "\"}}";
+        }
+        byte[] bytes = answer.getBytes(StandardCharsets.UTF_8);
+        exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
+        exchange.getResponseBody().write(bytes);
+        exchange.close();
+    }
+
+    int run(String... arguments) {
+        return new AdminCommand(environment, working.toFile())
+                .commandLine(arguments)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .setExecutionExceptionHandler((failure, _, _) -> {
+                    err.write(failure.getMessage());
+                    return 1;
+                })
+                .execute(arguments);
+    }
+}

@@ -1,0 +1,97 @@
+package io.coffer.deploy.cli.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.cluster.KnownVersions;
+import org.junit.jupiter.api.Test;
+
+final class UpgradeCommandTest extends AdminCommandFixture {
+    @Test
+    void theCheckNamesThePartsThatChangedBehaviourAffects() {
+        answers.put("GET /v1/accounts", """
+                {"items":[{"name":"a1","enabled":true},{"name":"a2","enabled":false}]}""");
+        answers.put("GET /v1/tenants", "{\"items\":[{\"name\":\"t1\",\"enabled\":false}]}");
+        answers.put("GET /v1/upgrade", "{\"version\":5}");
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"obstacles\":[]}");
+        answers.put("GET /v1/status", "{\"nodes\":1,\"lastBackup\":\"2030-01-01T00:00:00Z\"}");
+        answers.put("GET /v1/disks", """
+                {"items":[{"diskId":"d1","state":"HEALTHY","totalBytes":1000,"freeBytes":19},
+                {"diskId":"d2","state":"HEALTHY","totalBytes":1000,"freeBytes":20},
+                {"diskId":"d3","state":"FAILED","totalBytes":1000,"freeBytes":0}]}""");
+        assertThat(run("upgrade", "check")).isZero();
+        assertThat(out.toString())
+                .contains("changed in 0.3.0: ", "backup.keep-deleted", "disks d1 are full", "disks d3 have failed")
+                .contains("accounts a2 are disabled", "tenants t1 are disabled")
+                .doesNotContain("0.2.0", "metaservers");
+    }
+
+    @Test
+    void theCheckNamesEveryTenantWhoseGuardsMustBeSetAgain() {
+        answers.put("GET /v1/upgrade", "{\"version\":5}");
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"obstacles\":[]}");
+        answers.put("GET /v1/status", "{\"nodes\":1}");
+        answers.put("GET /v1/disks", "{\"items\":[]}");
+        answers.put("GET /v1/accounts", "{\"items\":[]}");
+        answers.put("GET /v1/tenants", "{\"items\":[]}");
+        assertThat(run("upgrade", "check")).isZero();
+        assertThat(out.toString()).contains("changed in 0.3.0: ").doesNotContain("guards");
+
+        answers.put("GET /v1/tenants", """
+                {"items":[{"name":"t1","enabled":true},{"name":"t2","enabled":false}]}""");
+        assertThat(run("upgrade", "check")).isZero();
+        assertThat(out.toString())
+                .contains("changed in 0.3.0: the administrators of the tenants t1, t2 can undo guards")
+                .contains("Set these once more after the upgrade");
+    }
+
+    @Test
+    void aServerOfTheFirstReleaseIsCheckedByItsStatus() {
+        answers.put("GET /v1/upgrade", "!{\"error\":{\"code\":\"NoSuchPath\",\"message\":\"nothing\"}}");
+        answers.put("GET /v1/status", "{\"redundancy\":\"DEGRADED\",\"nodes\":7,\"nodesDown\":1}");
+        answers.put("GET /v1/disks", "{\"items\":[]}");
+        answers.put("GET /v1/accounts", "{\"items\":[]}");
+        answers.put("GET /v1/kms/keys", """
+                {"items":[{"keyId":"k1","alias":"alias/aws/s3"},{"keyId":"k2","alias":"alias/own"}]}""");
+        assertThat(run("upgrade", "check")).isEqualTo(1);
+        assertThat(out.toString())
+                .contains("redundancy is DEGRADED", "nodes are away", "systemd units", "the keys k2.")
+                .doesNotContain("metaservers first", "backup", "disks");
+    }
+
+    @Test
+    void theStatusMentionsAnUpgradeOnlyWhileItIsUnfinished() {
+        answers.put("GET /v1/status", "{\"ready\":true,\"unfinishedUpgrade\":\"\"}");
+        assertThat(run("status")).isZero();
+        assertThat(out.toString()).isEqualTo("ready  true\n");
+        answers.put("GET /v1/status", "{\"ready\":true,\"unfinishedUpgrade\":\"finish it\"}");
+        assertThat(run("status")).isZero();
+        assertThat(out.toString()).endsWith("unfinishedUpgrade  finish it\n");
+    }
+
+    @Test
+    void anUpgradeIsCheckedAndFinished() {
+        answers.put("GET /v1/upgrade", "{\"version\":" + KnownVersions.OWN.newest() + "}");
+        answers.put("GET /v1/upgrade/check", "{\"ready\":false,\"obstacles\":[\"data-2 is away\"]}");
+        assertThat(run("upgrade", "check")).isEqualTo(1);
+        assertThat(out.toString()).isEqualTo("data-2 is away\n");
+        answers.put("GET /v1/upgrade/check", "{\"ready\":true,\"obstacles\":[]}");
+        assertThat(run("upgrade", "check")).isZero();
+
+        String status = "{\"version\":1,\"newest\":2,\"finished\":false,\"waitsFor\":[\"data-2 is away\"],"
+                + "\"nodes\":[{\"node\":\"meta-1\",\"role\":\"metaserver\",\"state\":\"UP\",\"knows\":\"1 to 2\"}]}";
+        answers.put("GET /v1/upgrade", status);
+        out.getBuffer().setLength(0);
+        assertThat(run("upgrade", "status")).isZero();
+        assertThat(out.toString())
+                .contains("waitsFor  data-2 is away\n")
+                .contains("meta-1  metaserver  UP     1 to 2\n");
+
+        answers.put("POST /v1/upgrade/finish", "!{\"error\":{\"code\":\"x\",\"message\":\"data-2 is away\"}}");
+        assertThat(run("upgrade", "finish")).isEqualTo(1);
+        assertThat(err.toString()).isEqualTo("data-2 is away");
+        answers.put("POST /v1/upgrade/finish", status);
+        assertThat(run("upgrade", "finish")).isZero();
+        assertThat(run("upgrade", "finish", "--ignore-away")).isZero();
+        assertThat(requests).endsWith("POST /v1/upgrade/finish {}", "POST /v1/upgrade/finish {\"ignoreAway\":true}");
+    }
+}

@@ -1,0 +1,48 @@
+package io.coffer.deploy.role;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.id.DiskId;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.dataserver.DiskConfig;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class SharedFileSystemsTest {
+    @TempDir
+    private Path directory;
+
+    private String path(String name) {
+        return directory.resolve(name).resolve("disk").toString();
+    }
+
+    @Test
+    void directoriesOnOneFileSystemCountItsSpaceOnce() throws Exception {
+        SharedFileSystems files = SharedFileSystems.of(
+                List.of(DiskConfig.of(path("a")), DiskConfig.of(path("b")), DiskConfig.of(path("c"))));
+        long total = RealFileSystem.at(directory).space().totalBytes();
+        RealFileSystem one = files.at(path("a"));
+        one.createDirectories("");
+        assertThat(one.space().totalBytes()).isEqualTo(total / 3);
+        assertThat(one.space().usableBytes()).isLessThanOrEqualTo(total / 3);
+    }
+
+    @Test
+    void aDiskThatIsNotMountedSharesNothingUntilItIsThere() throws Exception {
+        DiskConfig missing = new DiskConfig(path("b"), Optional.of(new DiskId(new UUID(1, 1))));
+        SharedFileSystems files = SharedFileSystems.of(List.of(DiskConfig.of(path("a")), missing));
+        RealFileSystem one = files.at(path("a"));
+        one.createDirectories("");
+        long total = RealFileSystem.at(directory).space().totalBytes();
+        assertThat(one.space().totalBytes()).isEqualTo(total);
+
+        RealFileSystem back = files.at(path("b"));
+        back.createDirectories("");
+        assertThat(back.space().totalBytes()).isEqualTo(total / 2);
+        assertThat(one.space().totalBytes()).isEqualTo(total / 2);
+    }
+}

@@ -1,0 +1,294 @@
+package io.coffer.deploy.single;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.common.id.DiskId;
+import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.common.time.Ticker;
+import io.coffer.common.time.WallClock;
+import io.coffer.dataserver.format.DiskIdentity;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.role.KeyChecks;
+import io.coffer.metaserver.MetaServer;
+import io.coffer.metaserver.MetaServerConfig;
+import io.coffer.metaserver.MetaServerIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StoreDirectoriesTest {
+    @TempDir
+    private Path temp;
+
+    private StoreDirectories look(String... names) throws StartException {
+        return StoreDirectories.at(List.of(names).stream()
+                .map(name -> temp.resolve(name).toString())
+                .toList());
+    }
+
+    /** Two directories as a first start leaves them; the first has the metadata. */
+    private StoreDirectory.Identity found(String first, String second) throws Exception {
+        StoreDirectories directories = look(first, second);
+        StoreDirectory.Identity identity = directories.identity(UUID::randomUUID);
+        MetaServer.open(
+                        MetaServerConfig.alone(new MetaServerIdentity(identity.cluster(), identity.node())),
+                        directories.first().inside(StoreDirectory.META),
+                        WallClock.SYSTEM,
+                        Ticker.SYSTEM)
+                .close();
+        for (StoreDirectory directory : directories.all()) {
+            DiskIdentity disk = new DiskIdentity(identity.cluster(), identity.node(), new DiskId(UUID.randomUUID()), 1);
+            directory.inside(StoreDirectory.DISK).replace(DiskIdentity.FILE_NAME, disk.encode());
+        }
+        directories.founded();
+        return identity;
+    }
+
+    private List<String> content() throws IOException {
+        try (var files = Files.walk(temp)) {
+            return files.map(file -> temp.relativize(file) + " " + file.toFile().length() + " "
+                            + file.toFile().lastModified())
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @Test
+    void lookingAtDirectoriesThatAreNotThereMakesNone() throws Exception {
+        assertThat(look("one", "two").isNew()).isTrue();
+        assertThat(temp).isEmptyDirectory();
+    }
+
+    @Test
+    void aStoreIsFoundInAnyOrderOfItsDirectories() throws Exception {
+        StoreDirectory.Identity identity = found("one", "two");
+        for (StoreDirectories directories :
+                List.of(look("one", "two"), look("two", "one"), look("new", "two", "one"))) {
+            assertThat(directories.isNew()).isFalse();
+            assertThat(directories.first().path()).endsWith("one");
+            assertThat(directories.identity(UUID::randomUUID)).isEqualTo(identity);
+        }
+    }
+
+    /** The first directory was opened, gave the second one up, and then failed. */
+    @Test
+    void aDirectoryThatWasGivenUpDuringTheStartIsNotUsed() throws Exception {
+        foundWithCopy();
+        UUID one = UUID.randomUUID();
+        UUID two = UUID.randomUUID();
+        writeRecord("one", one, 1, one + " " + two);
+        writeRecord("two", two, 1, one + " " + two);
+        StoreDirectories directories = look("one", "two");
+        assertThat(directories.first().path()).endsWith("one");
+        writeRecord("one", one, 2, one.toString());
+        writeRecord("two", two, 2, one.toString());
+        assertThat(directories.passOverFirst()).isFalse();
+    }
+
+    /** The second directory hung, so it does not know that the first one went on without it. */
+    @Test
+    void anOldCopyIsNotUsedBecauseTheIdentityOfTheCurrentOneIsDamaged() throws Exception {
+        foundWithCopy();
+        UUID one = UUID.randomUUID();
+        UUID two = UUID.randomUUID();
+        writeRecord("one", one, 1, one + " " + two);
+        writeRecord("two", two, 1, one + " " + two);
+        flip("one/meta/identity", 20);
+        assertThat(look("one", "two").first().path()).endsWith("two");
+        writeRecord("one", one, 2, one.toString());
+        assertThatThrownBy(() -> look("one", "two"))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("identity file");
+    }
+
+    @Test
+    void noStoreIsFoundedWhileADirectoryHangs() throws Exception {
+        String one = temp.resolve("one").toString();
+        List<String> paths = List.of(one, temp.resolve("two").toString());
+        assertThatThrownBy(() -> StoreDirectories.without(List.of(new HungDirectory(one)), paths))
+                .isInstanceOf(StartException.class)
+                .hasMessageStartingWith(one + " does not answer");
+    }
+
+    @Test
+    void aDirectoryThatHungIsTakenBackUnlessItHasChangesOfItsOwn() throws Exception {
+        foundWithCopy();
+        UUID one = UUID.randomUUID();
+        UUID two = UUID.randomUUID();
+        writeRecord("two", two, 2, two.toString());
+        StoreDirectories running = look("two");
+        HungDirectory hung = new HungDirectory(temp.resolve("one").toString());
+        assertThat(running.takeBack(hung)).as("it still hangs").isEmpty();
+
+        writeRecord("one", one, 2, one.toString());
+        hung.inspect();
+        assertThat(running.takeBack(hung)).as("each was used without the other").isEmpty();
+        assertThat(running.all()).hasSize(1);
+
+        writeRecord("one", one, 1, one + " " + two);
+        hung.inspect();
+        assertThat(running.takeBack(hung)).isPresent();
+        assertThat(running.all()).hasSize(2);
+    }
+
+    @Test
+    void metadataThatAreMountedLateAreReplacedUnlessTheyHaveChangesOfTheirOwn() throws Exception {
+        foundWithCopy();
+        UUID one = UUID.randomUUID();
+        UUID two = UUID.randomUUID();
+        writeRecord("two", two, 2, two.toString());
+        writeRecord("one", one, 2, one.toString());
+        Files.move(temp.resolve("one"), temp.resolve("unmounted"));
+        StoreDirectories running = look("one", "two");
+        StoreDirectory late = running.all().getFirst();
+
+        Files.move(temp.resolve("unmounted"), temp.resolve("one"));
+        assertThatThrownBy(() -> running.requireReplaceable(late)).isInstanceOf(IOException.class);
+        writeRecord("one", one, 1, one + " " + two);
+        running.requireReplaceable(late);
+    }
+
+    @Test
+    void aDamagedStoreFileIsNeitherCopiedNorBackedUp() throws Exception {
+        foundWithCopy();
+        byte[] intact = Files.readAllBytes(temp.resolve("one/store"));
+        List<StoreDirectory> both = look("one", "two").all();
+        ClusterKey.of(new byte[ClusterKey.BYTES]).save(both.getFirst().inside(StoreDirectory.KEYS));
+        StoreKeys keys = StoreKeys.choose(both.getFirst(), List.of(both.getLast()), new KeyChecks(List.of()));
+        for (int at = 0; at < intact.length; at++) {
+            flip("one/store", at);
+            assertThat(keys.belongings().get("store")).isEqualTo(intact);
+            keys.copyTo(both.getLast());
+            assertThat(temp.resolve("two/store")).hasBinaryContent(intact);
+            assertThat(temp.resolve("one/store")).hasBinaryContent(intact);
+        }
+    }
+
+    @Test
+    void aDamagedStoreFileDoesNotPreventAStart() throws Exception {
+        StoreDirectory.Identity identity = foundWithCopy();
+        int version = "coffer-store: ".length();
+        for (int at = 0; at < Files.size(temp.resolve("one/store")); at++) {
+            flip("one/store", at);
+            if (at == version) {
+                assertThatThrownBy(() -> look("one", "two")).hasMessageContaining("newer release");
+            } else {
+                assertThat(look("one", "two").identity(UUID::randomUUID)).isEqualTo(identity);
+            }
+            flip("one/store", at);
+        }
+    }
+
+    private StoreDirectory.Identity foundWithCopy() throws Exception {
+        StoreDirectory.Identity identity = found("one", "two");
+        Files.createDirectories(temp.resolve("one/keys"));
+        Files.createDirectories(temp.resolve("two/meta"));
+        for (String file : List.of("store", "meta/identity")) {
+            Files.copy(temp.resolve("one").resolve(file), temp.resolve("two").resolve(file));
+        }
+        return identity;
+    }
+
+    private void flip(String file, int at) throws IOException {
+        byte[] content = Files.readAllBytes(temp.resolve(file));
+        content[at] ^= 2;
+        Files.write(temp.resolve(file), content);
+    }
+
+    private void writeRecord(String directory, UUID id, int generation, String members) throws IOException {
+        Files.writeString(
+                temp.resolve(directory).resolve("meta/copies"),
+                "coffer-copies: 1\ndirectory: " + id + "\ngeneration: " + generation + "\nmembers: " + members + "\n");
+    }
+
+    @Test
+    void chunksWithoutMetadataAreNoNewStore() throws Exception {
+        found("one", "two");
+        List<String> before = content();
+        assertThatThrownBy(() -> look("two", "new"))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("metadata of this store are gone");
+        assertThat(content()).isEqualTo(before);
+    }
+
+    @Test
+    void aPlaceWhereTheMetadataAreNotMountedIsNoNewStore() throws Exception {
+        found("one", "two");
+        Files.move(temp.resolve("one/meta"), temp.resolve("elsewhere"));
+        Files.createDirectory(temp.resolve("one/meta"));
+        assertThatThrownBy(() -> look("one", "two"))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("metadata of this store are gone");
+    }
+
+    @Test
+    void emptyPlacesForDisksAreANewStore() throws Exception {
+        Files.createDirectories(temp.resolve("one/meta/lost+found"));
+        Files.createDirectories(temp.resolve("one/disk/lost+found"));
+        assertThat(look("one").isNew()).isTrue();
+    }
+
+    @Test
+    void directoriesOfTwoStoresAreRefused() throws Exception {
+        found("one", "two");
+        found("three", "four");
+        for (String other : List.of("three", "four")) {
+            assertThatThrownBy(() -> look("one", other))
+                    .isInstanceOf(StartException.class)
+                    .hasMessageContaining("one store");
+        }
+    }
+
+    @Test
+    void metadataWithoutAnIdentityAreRefused() throws Exception {
+        found("one", "two");
+        Files.delete(temp.resolve("one/store"));
+        assertThatThrownBy(() -> look("one", "two"))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("damaged");
+    }
+
+    @Test
+    void whatAnInterruptedFoundingLeftIsTakenAway() throws Exception {
+        StoreDirectories directories = look("one", "two");
+        StoreDirectory.Identity interrupted = directories.identity(UUID::randomUUID);
+        RealFileSystem.at(temp).createDirectories("one/meta/raft");
+        StoreDirectories again = look("two", "one");
+        assertThat(again.isNew()).isTrue();
+        assertThat(again.identity(UUID::randomUUID)).isNotEqualTo(interrupted);
+        assertThat(temp.resolve("one/meta")).isEmptyDirectory();
+        assertThat(temp.resolve("one/store")).doesNotExist();
+    }
+
+    @Test
+    void aFailedStartLeavesNothingOfTheStoreThatItFounded() throws Exception {
+        StoreDirectories directories = look("one", "two");
+        directories.identity(UUID::randomUUID);
+        directories.undoFounding();
+        assertThat(temp.resolve("one")).isEmptyDirectory();
+        assertThat(temp.resolve("two")).isEmptyDirectory();
+    }
+
+    @Test
+    void aFailedStartOfAnOldStoreTakesNothingAway() throws Exception {
+        found("one", "two");
+        List<String> before = content();
+        look("one", "two").undoFounding();
+        assertThat(content()).isEqualTo(before);
+    }
+
+    @Test
+    void aFoundingThatEndedInTheFirstDirectoryEndsInAll() throws Exception {
+        StoreDirectory.Identity identity = found("one", "two");
+        Files.createFile(temp.resolve("two/founding"));
+        assertThat(look("two", "one").identity(UUID::randomUUID)).isEqualTo(identity);
+        assertThat(temp.resolve("two/disk/identity")).exists();
+        assertThat(temp.resolve("two/founding")).doesNotExist();
+    }
+}

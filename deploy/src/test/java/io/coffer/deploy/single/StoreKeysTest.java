@@ -1,0 +1,222 @@
+package io.coffer.deploy.single;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.metadata.Reply;
+import io.coffer.common.metadata.SystemGroupQuery;
+import io.coffer.common.metadata.account.AccessKey;
+import io.coffer.common.metadata.account.AccessKeysReply;
+import io.coffer.common.metadata.account.AccountQuery;
+import io.coffer.common.metadata.account.AccountsReply;
+import io.coffer.common.metadata.cluster.ClusterIdReply;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.deploy.config.RootCredentials;
+import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.role.KeyChecks;
+import io.coffer.gateway.core.http.TlsIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Two directories with all kinds of keys; the metadata of the first are in use. */
+final class StoreKeysTest {
+    private final SecureRandom random = new SecureRandom();
+    private final ClusterKey key = ClusterKey.make(random);
+    private final KeyChecks checks = new KeyChecks(List.of(sealed("ROOT", key)));
+
+    @TempDir
+    private Path temp;
+
+    private AccessKey sealed(String name, ClusterKey with) {
+        return new AccessKey(
+                name,
+                new AccountId("000000000001"),
+                with.sealer(random).seal(name, "a-secret".getBytes(UTF_8)),
+                "",
+                true,
+                0);
+    }
+
+    private StoreDirectory directory(String name) throws StartException {
+        return StoreDirectory.at(temp.resolve(name).toString());
+    }
+
+    private StoreKeys start(KeyChecks with) throws Exception {
+        return StoreKeys.choose(directory("a"), List.of(directory("b")), with);
+    }
+
+    @BeforeEach
+    void fill() throws Exception {
+        FileSystem files = directory("a").inside(StoreDirectory.KEYS);
+        directory("a").write(new StoreDirectory.Identity(new ClusterId(new UUID(1, 1)), new NodeId(new UUID(2, 2))));
+        key.save(files);
+        new RootCredentials("ROOT", "a-secret", false).save(files);
+        TlsIdentity.loadOrMake(files, List.of("localhost"), Instant.now());
+        start(checks).copyTo(directory("b"));
+    }
+
+    private static void flip(Path file, int at) throws IOException {
+        byte[] content = Files.readAllBytes(file);
+        content[at] ^= 1;
+        Files.write(file, content);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cluster.key, 0", "root, 0", "root, 13", "root, 32", "key.pem, 85", "certificate.pem, 60"})
+    void aDamagedFileIsReplacedAndReachesNeitherCopiesNorBackups(String name, int at) throws Exception {
+        Path inUse = temp.resolve("a/keys").resolve(name);
+        Path copy = temp.resolve("b/keys").resolve(name);
+        byte[] intact = Files.readAllBytes(inUse);
+
+        flip(inUse, at);
+        StoreKeys keys = start(checks);
+        assertThat(inUse).as("after a start").hasBinaryContent(intact);
+
+        flip(inUse, at);
+        keys.copyTo(directory("b"));
+        assertThat(copy).hasBinaryContent(intact);
+        assertThat(keys.belongings())
+                .containsEntry("keys/" + name, intact)
+                .containsOnlyKeys("store", "keys/cluster.key", "keys/root", "keys/key.pem", "keys/certificate.pem");
+        keys.repair();
+        assertThat(inUse).hasBinaryContent(intact);
+
+        flip(copy, at);
+        start(checks).copyTo(directory("b"));
+        assertThat(inUse).hasBinaryContent(intact);
+        assertThat(copy).hasBinaryContent(intact);
+    }
+
+    @Test
+    void aCertificateWithADamagedNameIsNotTakenForOneOfAnAuthority() throws Exception {
+        List<String> lines = Files.readAllLines(temp.resolve("a/keys/certificate.pem"));
+        byte[] encoded = Base64.getDecoder().decode(String.join("", lines.subList(1, lines.size() - 1)));
+        encoded[new String(encoded, ISO_8859_1).indexOf("localhost")] ^= 1;
+        String damaged =
+                String.join("\n", lines.getFirst(), Base64.getMimeEncoder().encodeToString(encoded), lines.getLast());
+        assertThat(TlsIdentity.isIntact(damaged.getBytes(UTF_8), Files.readAllBytes(temp.resolve("a/keys/key.pem"))))
+                .isFalse();
+    }
+
+    @Test
+    void aRenewedCertificateIsCopied() throws Exception {
+        Path file = temp.resolve("a/keys/certificate.pem");
+        Files.delete(file);
+        StoreKeys keys = start(checks);
+        assertThat(file).doesNotExist();
+        TlsIdentity.loadOrMake(keys.files(), List.of("other"), Instant.now());
+        byte[] renewed = Files.readAllBytes(file);
+        keys.repair();
+        keys.copyTo(directory("b"));
+        assertThat(temp.resolve("b/keys/certificate.pem")).hasBinaryContent(renewed);
+    }
+
+    @Test
+    void aKeyThatOpensSomeSecretsIsSetAsideForOneThatOpensMore() throws Exception {
+        ClusterKey damaged = ClusterKey.make(random);
+        damaged.save(directory("a").existing(StoreDirectory.KEYS));
+        KeyChecks mixed = new KeyChecks(List.of(sealed("ROOT", damaged), sealed("ONE", key), sealed("TWO", key)));
+        assertThat(start(mixed).clusterKey()).isEqualTo(key);
+        assertThat(temp.resolve("a/keys/cluster.key.replaced")).hasBinaryContent(damaged.bytes());
+    }
+
+    @Test
+    void aDeletedRootPairDoesNotComeBackFromAnotherDirectory() throws Exception {
+        Files.delete(temp.resolve("a/keys/root"));
+        StoreKeys keys = start(checks);
+        RootCredentials made = RootCredentials.find(Map.of(), keys.files(), random);
+        keys.repair();
+        keys.copyTo(directory("b"));
+        for (String name : List.of("a", "b")) {
+            assertThat(RootCredentials.keptIn(temp.resolve(name).toString()).map(RootCredentials::accessKey))
+                    .contains(made.accessKey());
+        }
+    }
+
+    @Test
+    void aPairThatTheFileCannotHoldRevokesTheKeptOneInEveryDirectory() throws Exception {
+        StoreKeys keys = start(checks);
+        keys.noteRoot(new RootCredentials("ROOT", "a secret with spaces", false));
+        keys.copyTo(directory("b"));
+        assertThat(temp.resolve("a/keys/root")).doesNotExist();
+        assertThat(temp.resolve("b/keys/root")).doesNotExist();
+    }
+
+    private StoreKeys startAcceptingLoss() throws Exception {
+        return StoreKeys.chooseAcceptingLoss(directory("a"), List.of(directory("b")), checks, random);
+    }
+
+    @Test
+    void acceptingTheLossOfTheKeyDestroysNoCopyOfIt() throws Exception {
+        Path first = temp.resolve("a/keys/cluster.key");
+        Path second = temp.resolve("b/keys/cluster.key");
+        flip(first, 0);
+        assertThat(startAcceptingLoss().clusterKey()).isEqualTo(key);
+
+        Files.write(first, new byte[] {1});
+        Files.delete(second);
+        Files.createDirectory(second);
+        assertThatThrownBy(this::startAcceptingLoss).hasMessageContaining("cannot be read");
+
+        Files.delete(second);
+        assertThat(startAcceptingLoss().clusterKey().bytes()).isEqualTo(Files.readAllBytes(first));
+        assertThat(temp.resolve("a/keys/cluster.key.replaced")).hasBinaryContent(new byte[] {1});
+    }
+
+    @Test
+    void aClusterAtTheFirstVersionIsAskedOnlyQueriesOfThatVersion() throws Exception {
+        Map<Object, Reply> answers = Map.of(
+                new ClusterQuery.GetClusterId(), new ClusterIdReply(null, KnownVersions.FIRST, Map.of()),
+                new AccountQuery.ListAccounts(), new AccountsReply(List.of()),
+                new AccountQuery.ListAccessKeys(null), new AccessKeysReply(checks.secrets()));
+        KeyChecks found = KeyChecks.of(new KeyChecks.Metadata() {
+            @Override
+            @SuppressWarnings("unchecked")
+            public <R extends Reply> R ask(SystemGroupQuery<R> query) {
+                return (R) Objects.requireNonNull(answers.get(query), "unknown to the first release: " + query);
+            }
+        });
+        assertThat(found).isEqualTo(checks);
+    }
+
+    @Test
+    void missingKeysComeBack() throws Exception {
+        directory("a").existing("").deleteRecursively(StoreDirectory.KEYS);
+        start(checks);
+        for (String name : List.of("cluster.key", "root", "key.pem", "certificate.pem")) {
+            assertThat(temp.resolve("a/keys/" + name)).hasSameBinaryContentAs(temp.resolve("b/keys/" + name));
+        }
+    }
+
+    @Test
+    void aRootPairThatWasChangedInEveryDirectoryStays() throws Exception {
+        RootCredentials changed = new RootCredentials("OTHER", "another-secret", false);
+        StoreKeys alone = StoreKeys.choose(directory("a"), List.of(), checks);
+        changed.save(alone.files());
+        alone.repair();
+        changed.save(directory("b").existing(StoreDirectory.KEYS));
+        start(checks);
+        assertThat(RootCredentials.keptIn(temp.resolve("a").toString())).contains(changed);
+    }
+}
