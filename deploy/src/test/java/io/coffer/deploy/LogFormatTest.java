@@ -30,8 +30,12 @@ class LogFormatTest {
         encoder.setContext(context);
         encoder.start();
         LoggingEvent event = new LoggingEvent(
-                "", context.getLogger("io.coffer.gateway.api.s3.S3Service"), Level.WARN, "it took {}", null, new Object[] {5
-                });
+                "",
+                context.getLogger("io.coffer.gateway.api.s3.S3Service"),
+                Level.WARN,
+                "it took {}",
+                null,
+                new Object[] {5});
         event.setInstant(Instant.parse("2026-01-02T03:04:05.678Z"));
         try (Work.Scope scope = work.enter()) {
             event.getMDCPropertyMap();

@@ -177,7 +177,9 @@ final class ArchitectureTest {
             }
             for (Dependency use : user.getDirectDependenciesFromSelf()) {
                 Matcher to = FRONT_END_OR_FEATURE.matcher(use.getTargetClass().getName());
-                if (to.lookingAt() && to.group(1).equals(from.group(1)) && !to.group(2).equals(from.group(2))) {
+                if (to.lookingAt()
+                        && to.group(1).equals(from.group(1))
+                        && !to.group(2).equals(from.group(2))) {
                     used.add(from.group(2) + " uses " + to.group(2));
                 }
             }

@@ -23,7 +23,9 @@ record PackageTable(SortedMap<String, Row> rows) {
                 String libraries = parts.group("libraries");
                 rows.put(
                         parts.group("name"),
-                        new Row(markdown(parts.group("job")), libraries == null ? List.of() : List.of(libraries.split(", "))));
+                        new Row(
+                                markdown(parts.group("job")),
+                                libraries == null ? List.of() : List.of(libraries.split(", "))));
             }
         }
         return new PackageTable(rows);

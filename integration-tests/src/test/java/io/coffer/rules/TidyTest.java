@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -79,7 +78,9 @@ final class TidyTest {
         PackageTable table = PackageTable.of(checkout);
         assertThat(checkout.mainSources().stream()
                         .filter(source -> !checkout.name(source).endsWith(REPLACED_LIBRARY_CLASS))
-                        .map(source -> checkout.name(source.getParent()).replaceFirst(".*/io/coffer/", "").replace('/', '.'))
+                        .map(source -> checkout.name(source.getParent())
+                                .replaceFirst(".*/io/coffer/", "")
+                                .replace('/', '.'))
                         .distinct())
                 .as("packages, each of which needs a package-info.java with a sentence and @NullMarked")
                 .containsExactlyInAnyOrderElementsOf(table.rows().keySet());

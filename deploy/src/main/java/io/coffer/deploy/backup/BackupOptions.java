@@ -23,7 +23,8 @@ public final class BackupOptions {
     private static final int MAX_KEY_BYTES = 4096;
     private static final int MAX_BUNDLE_BYTES = 4 << 20;
 
-    private static final Pattern CERTIFICATE = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
     private static final String DEFAULT_REGION = "us-east-1";
 
     /** What looks like the address of a place, and would otherwise be taken for a directory of that name. */
@@ -99,7 +100,11 @@ public final class BackupOptions {
 
     /** The certificates in a PEM file, without any private key. They travel as text, since the server that writes may be on another host. */
     private static String authorities(File file) throws IOException {
-        String found = CERTIFICATE.matcher(SavedText.decodeLeniently(content(file, MAX_BUNDLE_BYTES))).results().map(MatchResult::group).collect(Collectors.joining("\n"));
+        String found = CERTIFICATE
+                .matcher(SavedText.decodeLeniently(content(file, MAX_BUNDLE_BYTES)))
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.joining("\n"));
         if (found.isEmpty()) {
             throw new BackupException(file + " holds no certificate in PEM");
         }

@@ -137,7 +137,8 @@ public final class ClusterRestore {
 
     /** The secrets that a restore opens with the cluster's key. */
     public record Secrets(CertificateAuthority authority, Optional<RootCredentials> root) {
-        public static Secrets of(RestoreSource backup, RestoredMetadata states, SecureRandom random) throws DamagedException {
+        public static Secrets of(RestoreSource backup, RestoredMetadata states, SecureRandom random)
+                throws DamagedException {
             ClusterKey key = backup.clusterKey();
             try {
                 ByteBuffer sealed = states.ask(new ClusterQuery.GetDocument(AuthorityDocument.NAME))

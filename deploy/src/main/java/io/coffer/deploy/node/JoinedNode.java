@@ -1,6 +1,5 @@
 package io.coffer.deploy.node;
 
-import io.coffer.deploy.config.RootCredentials;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
@@ -19,6 +18,7 @@ import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.NodeConfig;
+import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
 import io.coffer.gateway.core.http.EventLoops;
 import io.grpc.Grpc;

@@ -48,7 +48,8 @@ public final class EncryptionRoots {
     }
 
     /** Of a store of one process: its own key serves where none is given, and opens what it has wrapped until then. */
-    public static RootKeys withOwn(ServerConfig.Encryption config, ClusterKey own, SecureRandom random) throws StartException {
+    public static RootKeys withOwn(ServerConfig.Encryption config, ClusterKey own, SecureRandom random)
+            throws StartException {
         RootKeys given = given(config, random);
         List<RootKey> keys = new ArrayList<>(given.keys());
         keys.add(new LocalRootKey(own, random));

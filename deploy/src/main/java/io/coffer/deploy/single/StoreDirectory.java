@@ -1,6 +1,5 @@
 package io.coffer.deploy.single;
 
-import io.coffer.deploy.config.RootCredentials;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.DamagedFileException;
@@ -10,6 +9,7 @@ import io.coffer.common.io.MountPoints;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.dataserver.format.DiskIdentity;
+import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
 import io.coffer.metaserver.MetaServerIdentity;
 import java.io.File;

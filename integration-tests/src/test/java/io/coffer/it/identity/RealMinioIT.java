@@ -149,12 +149,11 @@ class RealMinioIT {
 
     /** Runs the first block of commands. */
     private void followThePage(Store here) throws Exception {
-        List<String> commands =
-                Files.readAllLines(Checkout.directory().resolve("docs/start/from-minio.md")).stream()
-                        .dropWhile(line -> !line.startsWith("    "))
-                        .takeWhile(line -> line.startsWith("    "))
-                        .map(line -> line.replaceAll("#.*", "").strip())
-                        .toList();
+        List<String> commands = Files.readAllLines(Checkout.directory().resolve("docs/start/from-minio.md")).stream()
+                .dropWhile(line -> !line.startsWith("    "))
+                .takeWhile(line -> line.startsWith("    "))
+                .map(line -> line.replaceAll("#.*", "").strip())
+                .toList();
         assertThat(commands).hasSize(4);
         for (String command : commands) {
             if (command.startsWith("mc ")) {

@@ -122,8 +122,7 @@ final class BucketImport {
     private void takePolicy(String bucket, String name, byte[] content) throws IOException {
         ExportedPolicy policy;
         try {
-            policy = ExportedPolicy.ofBucket(
-                    JsonReader.tree(content).asObject());
+            policy = ExportedPolicy.ofBucket(JsonReader.tree(content).asObject());
         } catch (JsonException | JacksonException e) {
             report.left(SETTING, name, "It is not a policy document.");
             return;

@@ -1,6 +1,5 @@
 package io.coffer.gateway.access.auth;
 
-import io.coffer.common.cache.BoundedCache;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -46,7 +45,9 @@ public final class AccountBlocks {
 
     private @Nullable PublicAccessBlock read(AccountId account) throws RequestException {
         ByteBuffer stored = documents.find(account);
-        return stored == null ? null : PublicAccessBlockConfiguration.parse(stored).block();
+        return stored == null
+                ? null
+                : PublicAccessBlockConfiguration.parse(stored).block();
     }
 
     /** Whether the account or its tenant was disabled at most a second ago, or the account was gone. */

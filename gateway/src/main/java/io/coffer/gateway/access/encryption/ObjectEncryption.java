@@ -11,7 +11,6 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.ChecksumFields;
 import io.coffer.gateway.core.header.CustomerKey;
-import io.coffer.gateway.core.header.EncryptionContext;
 import io.coffer.gateway.core.header.EncryptionHeaders;
 import io.coffer.gateway.core.header.EncryptionHeaders.Wish;
 import io.coffer.gateway.core.http.Headers;
@@ -19,15 +18,12 @@ import io.coffer.gateway.store.kms.BuiltInKey;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.object.CopyEncryption;
 import io.coffer.gateway.store.object.WriteEncryption;
-import io.coffer.gateway.store.payload.BodyDigests;
-import io.coffer.gateway.store.payload.BodySealer;
 import io.coffer.gateway.store.payload.DataKeys;
 import io.coffer.gateway.store.payload.DataSeal;
 import io.coffer.gateway.store.payload.WrappingKey;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -94,7 +90,8 @@ public final class ObjectEncryption {
         return new CopyEncryption(ofPart(request, upload), ofRead(request, source, CustomerKey.Place.SOURCE));
     }
 
-    private WriteEncryption ofWrite(Request request, Bucket bucket, @Nullable Encryption source) throws RequestException {
+    private WriteEncryption ofWrite(Request request, Bucket bucket, @Nullable Encryption source)
+            throws RequestException {
         return switch (request.write().encryption(mayTravel(request))) {
             case Wish.Nothing() -> byDefault(request, bucket);
             case Wish.StoreKey() -> storeKey();
@@ -130,7 +127,8 @@ public final class ObjectEncryption {
 
     private WriteEncryption storeKey() throws RequestException {
         requireOffered();
-        return new WriteEncryption(Encryption.STORE_KEY, keys.wrapping(keys.builtIn(BuiltInKey.STORE), ""), null, keys, random);
+        return new WriteEncryption(
+                Encryption.STORE_KEY, keys.wrapping(keys.builtIn(BuiltInKey.STORE), ""), null, keys, random);
     }
 
     private WriteEncryption managedKey(Request request, @Nullable String name, String context, boolean bucketKey)
@@ -151,7 +149,8 @@ public final class ObjectEncryption {
     }
 
     private WriteEncryption customersKey(Encryption encryption, CustomerKey key) {
-        return new WriteEncryption(encryption, new WrappingKey(DataSeal.Wrapper.CUSTOMER, key.bytes(), ""), key, keys, random);
+        return new WriteEncryption(
+                encryption, new WrappingKey(DataSeal.Wrapper.CUSTOMER, key.bytes(), ""), key, keys, random);
     }
 
     /** NotImplemented where the store has no keys of its own, because it has no root key. */

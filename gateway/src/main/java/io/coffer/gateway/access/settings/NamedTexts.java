@@ -2,9 +2,6 @@ package io.coffer.gateway.access.settings;
 
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.ClusterQuery;
-import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;

@@ -75,8 +75,9 @@ final class StoredLayers {
     @Nullable
     Tenant tenantOf(AccountId account) throws RequestException {
         try {
-            String tenant =
-                    metadata.query(new AccountQuery.GetAccount(account)).account().tenant();
+            String tenant = metadata.query(new AccountQuery.GetAccount(account))
+                    .account()
+                    .tenant();
             List<Tenant> found = tenant.isEmpty()
                     ? List.of()
                     : metadata.query(new IdentityQuery.GetTenant(tenant)).tenants();

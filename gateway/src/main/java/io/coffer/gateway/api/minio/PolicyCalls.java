@@ -10,7 +10,6 @@ import io.coffer.gateway.core.policy.MinioDialect;
 import java.io.IOException;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code mc admin policy create}, {@code remove}, {@code list} and {@code info}. MinIO's canned policies are managed policies here. */

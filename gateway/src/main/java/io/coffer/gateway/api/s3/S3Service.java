@@ -296,7 +296,8 @@ public final class S3Service implements ExchangeHandler {
         }
         // Partitions notice that their bucket is no more; what is asked of a bucket itself has no such guard.
         // The body of a long form can't be read again for the bucket that was made in the place of a remembered one.
-        Bucket recalled = outcome.found(body.canRewind() ? buckets.getCached(name, tenant) : buckets.fetch(name, tenant));
+        Bucket recalled =
+                outcome.found(body.canRewind() ? buckets.getCached(name, tenant) : buckets.fetch(name, tenant));
         try {
             return perform(operation, request, recalled, body, place, outcome);
         } catch (RequestException e) {

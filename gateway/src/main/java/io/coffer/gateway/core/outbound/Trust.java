@@ -13,7 +13,6 @@ import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -81,7 +80,8 @@ public final class Trust {
         return of(null, managersOf(store));
     }
 
-    private static Trust of(KeyManager @Nullable [] identity, TrustManager @Nullable [] managers) throws GeneralSecurityException {
+    private static Trust of(KeyManager @Nullable [] identity, TrustManager @Nullable [] managers)
+            throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(identity, managers, null);
         return new Trust(context, managers);
@@ -114,7 +114,8 @@ public final class Trust {
      */
     public SSLSocket secure(Socket connected, String host) throws IOException {
         try {
-            SSLSocketFactory factory = context == null ? (SSLSocketFactory) SSLSocketFactory.getDefault() : context.getSocketFactory();
+            SSLSocketFactory factory =
+                    context == null ? (SSLSocketFactory) SSLSocketFactory.getDefault() : context.getSocketFactory();
             SSLSocket socket = (SSLSocket) factory.createSocket(connected, host, connected.getPort(), true);
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");

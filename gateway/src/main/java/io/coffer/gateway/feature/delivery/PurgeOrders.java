@@ -1,11 +1,7 @@
 package io.coffer.gateway.feature.delivery;
 
-import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.ClusterQuery;
-import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.delivery.cache.ObjectCache;
 import io.coffer.gateway.feature.delivery.cache.Purges;

@@ -18,6 +18,7 @@ public final class StoredOwners implements DeliveryAccess.Accounts {
         Account account = blocks.enabled(id);
         return account == null
                 ? new DeliveryAccess.Owner("", false, true)
-                : new DeliveryAccess.Owner(account.canonicalId(), true, DeliveryAccess.isAgainstPolicies(blocks.get(id)));
+                : new DeliveryAccess.Owner(
+                        account.canonicalId(), true, DeliveryAccess.isAgainstPolicies(blocks.get(id)));
     }
 }

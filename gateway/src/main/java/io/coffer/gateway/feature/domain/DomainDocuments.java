@@ -1,10 +1,6 @@
 package io.coffer.gateway.feature.domain;
 
-import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.ClusterQuery;
-import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.TlsIdentity;
@@ -63,7 +59,8 @@ final class DomainDocuments {
 
     /** @throws GeneralSecurityException if there is none, or it cannot be unsealed */
     TlsIdentity certificate(String domain) throws RequestException, GeneralSecurityException {
-        byte[] pem = sealer.open(CERTIFICATE + domain, sealedCertificate(domain).read().value());
+        byte[] pem = sealer.open(
+                CERTIFICATE + domain, sealedCertificate(domain).read().value());
         return new TlsIdentity(pem, pem);
     }
 
@@ -73,7 +70,9 @@ final class DomainDocuments {
      * @param pem the chain and the key
      */
     long putCertificate(String domain, byte[] pem) throws RefusedException, RequestException {
-        return sealedCertificate(domain).rewrite(_ -> sealer.seal(CERTIFICATE + domain, pem)).revision();
+        return sealedCertificate(domain)
+                .rewrite(_ -> sealer.seal(CERTIFICATE + domain, pem))
+                .revision();
     }
 
     /** Erases a key that the list no longer names. A key that has replaced it in the meantime stays. */

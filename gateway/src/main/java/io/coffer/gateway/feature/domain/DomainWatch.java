@@ -1,7 +1,5 @@
 package io.coffer.gateway.feature.domain;
 
-import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.HostMatch;
 import io.coffer.gateway.core.host.HostNames;

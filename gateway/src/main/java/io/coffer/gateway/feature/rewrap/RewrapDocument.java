@@ -1,10 +1,6 @@
 package io.coffer.gateway.feature.rewrap;
 
-import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.ClusterQuery;
-import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.encryption.KeyRewrap;
 import io.coffer.common.metadata.encryption.RewrapCodec;
 import io.coffer.gateway.core.error.RequestException;
@@ -26,7 +22,8 @@ final class RewrapDocument {
         return rewraps.read().value();
     }
 
-    void change(NamedValue.Change<List<KeyRewrap>, KeyStoreException> change) throws RequestException, KeyStoreException {
+    void change(NamedValue.Change<List<KeyRewrap>, KeyStoreException> change)
+            throws RequestException, KeyStoreException {
         try {
             rewraps.update(change);
         } catch (RefusedException e) {

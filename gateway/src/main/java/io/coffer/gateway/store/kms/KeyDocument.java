@@ -10,7 +10,6 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.NamedValue;
 import io.coffer.gateway.store.metadata.NamedValue.Stored;
 import io.coffer.gateway.store.metadata.Refusals;
-import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -39,8 +38,10 @@ final class KeyDocument {
     }
 
     KeyDocument(MetadataService metadata, InstantSource clock) {
-        this.keys = new NamedValue<>(metadata, "key-store", List.of(), KeyStoreCodec::decodeKeys, KeyStoreCodec::encode);
-        this.users = new NamedValue<>(metadata, "key-users", Map.of(), KeyStoreCodec::decodeUsers, KeyStoreCodec::encodeUsers);
+        this.keys =
+                new NamedValue<>(metadata, "key-store", List.of(), KeyStoreCodec::decodeKeys, KeyStoreCodec::encode);
+        this.users = new NamedValue<>(
+                metadata, "key-users", Map.of(), KeyStoreCodec::decodeUsers, KeyStoreCodec::encodeUsers);
         this.clock = clock;
     }
 
@@ -73,18 +74,20 @@ final class KeyDocument {
     /** Changes the current keys and returns the result. */
     List<MasterKey> change(Change change) throws RequestException, KeyStoreException {
         try {
- Stored<List<MasterKey>> changed = keys.update(found -> {
-            Map<UUID, KeyUsers> theirs = users.read().value();
-            List<MasterKey> before = found.stream()
-                    .map(key -> key.withUsers(theirs.getOrDefault(key.id(), KeyUsers.ANYBODY)))
-                    .toList();
-            List<MasterKey> after = change.of(before);
-            Map<UUID, KeyUsers> given = usersOf(after);
-            given.entrySet().removeAll(usersOf(before).entrySet());
-            users.update(known -> with(known, given));
-            return after.stream().map(key -> key.withUsers(KeyUsers.ANYBODY)).toList();
-        });
-        return learn(changed, users.read(), clock.millis());
+            Stored<List<MasterKey>> changed = keys.update(found -> {
+                Map<UUID, KeyUsers> theirs = users.read().value();
+                List<MasterKey> before = found.stream()
+                        .map(key -> key.withUsers(theirs.getOrDefault(key.id(), KeyUsers.ANYBODY)))
+                        .toList();
+                List<MasterKey> after = change.of(before);
+                Map<UUID, KeyUsers> given = usersOf(after);
+                given.entrySet().removeAll(usersOf(before).entrySet());
+                users.update(known -> with(known, given));
+                return after.stream()
+                        .map(key -> key.withUsers(KeyUsers.ANYBODY))
+                        .toList();
+            });
+            return learn(changed, users.read(), clock.millis());
         } catch (RefusedException e) {
             // A named value has room for about 1,500 versions of keys.
             if (e.refusal() == Refusal.INVALID_ARGUMENT) {

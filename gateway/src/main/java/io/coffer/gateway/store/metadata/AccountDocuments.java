@@ -1,11 +1,7 @@
 package io.coffer.gateway.store.metadata;
 
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.common.metadata.cluster.ClusterQuery;
-import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.gateway.core.error.RequestException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

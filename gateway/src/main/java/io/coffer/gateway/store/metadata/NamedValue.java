@@ -63,7 +63,11 @@ public final class NamedValue<T> {
     /** A text in UTF-8. It is empty before the first write. */
     public static NamedValue<String> ofText(MetadataService metadata, String name) {
         return new NamedValue<>(
-                metadata, name, "", bytes -> StandardCharsets.UTF_8.decode(bytes).toString(), StandardCharsets.UTF_8::encode);
+                metadata,
+                name,
+                "",
+                bytes -> StandardCharsets.UTF_8.decode(bytes).toString(),
+                StandardCharsets.UTF_8::encode);
     }
 
     /** Asks the system group for the current value. */
@@ -72,7 +76,8 @@ public final class NamedValue<T> {
             DocumentReply reply = metadata.query(new ClusterQuery.GetDocument(name));
             Decoded<T> known = last;
             if (known == null || !known.bytes().equals(reply.value())) {
-                known = new Decoded<>(reply.value().duplicate(), decoder.apply(reply.value().duplicate()));
+                known = new Decoded<>(
+                        reply.value().duplicate(), decoder.apply(reply.value().duplicate()));
                 last = known;
             }
             return new Stored<>(reply.revision(), known.value());

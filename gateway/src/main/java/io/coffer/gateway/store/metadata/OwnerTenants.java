@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.metadata;
 
-import io.coffer.common.cache.BoundedCache;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;

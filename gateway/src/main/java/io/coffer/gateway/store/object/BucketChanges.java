@@ -60,7 +60,8 @@ public final class BucketChanges {
         PartitionSettings told = bucket.settings().partition();
         try {
             for (Partition partition : bucket.partitions()) {
-                metadata.submit(partition.group(), new PartitionCommand.ApplySettings(bucket.id(), partition.id(), told));
+                metadata.submit(
+                        partition.group(), new PartitionCommand.ApplySettings(bucket.id(), partition.id(), told));
             }
             buckets.put(metadata.submit(new BucketCommand.NoteSettingsApplied(bucket.id(), told.revision()))
                     .bucket());

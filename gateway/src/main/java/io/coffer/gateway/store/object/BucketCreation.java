@@ -76,12 +76,14 @@ public final class BucketCreation {
             metadata.submit(new BucketCommand.BeginBucketDeletion(bucket.id()));
             try {
                 for (Partition partition : bucket.partitions()) {
-                    metadata.submit(partition.group(), new PartitionCommand.ClosePartition(bucket.id(), partition.id()));
+                    metadata.submit(
+                            partition.group(), new PartitionCommand.ClosePartition(bucket.id(), partition.id()));
                     closed.add(partition);
                 }
             } catch (RefusedException e) {
                 for (Partition partition : closed) {
-                    metadata.submit(partition.group(), new PartitionCommand.ReopenPartition(bucket.id(), partition.id()));
+                    metadata.submit(
+                            partition.group(), new PartitionCommand.ReopenPartition(bucket.id(), partition.id()));
                 }
                 metadata.submit(new BucketCommand.CancelBucketDeletion(bucket.id()));
                 throw e;

@@ -112,7 +112,11 @@ public final class ObjectCopier {
     }
 
     private StoredBody copy(
-            SourceVersion source, ObjectReply found, Target target, CopyEncryption encryption, @Nullable BodyDigests digests)
+            SourceVersion source,
+            ObjectReply found,
+            Target target,
+            CopyEncryption encryption,
+            @Nullable BodyDigests digests)
             throws RefusedException, RequestException, IOException {
         Check check = new Check(source, found);
         Consumer<ByteBuffer> watcher = piece -> {

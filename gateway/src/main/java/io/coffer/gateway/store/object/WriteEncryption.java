@@ -24,7 +24,12 @@ public final class WriteEncryption {
     private final KeyStore keys;
     private final SecureRandom random;
 
-    public WriteEncryption(@Nullable Encryption encryption, @Nullable WrappingKey key, @Nullable CustomerKey customers, KeyStore keys, SecureRandom random) {
+    public WriteEncryption(
+            @Nullable Encryption encryption,
+            @Nullable WrappingKey key,
+            @Nullable CustomerKey customers,
+            KeyStore keys,
+            SecureRandom random) {
         this.encryption = encryption;
         this.key = key;
         this.customers = customers;

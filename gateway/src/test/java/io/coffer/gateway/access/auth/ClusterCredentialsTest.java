@@ -96,8 +96,8 @@ final class ClusterCredentialsTest {
     @Test
     void onlyLongPoliciesAreParsedInATurnOfTheirAccount() throws Exception {
         group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.IDENTITIES));
-        Identities identities =
-                Identities.of(metadata(), credentials, sealer, TestSwitches.of(), clock(), new SecureRandom(), Shares.standard());
+        Identities identities = Identities.of(
+                metadata(), credentials, sealer, TestSwitches.of(), clock(), new SecureRandom(), Shares.standard());
         String policy = "{\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"*\",\"Resource\":\"arn:aws:s3:::%s\"}}"
                 .formatted("b".repeat(18_000));
         Entities entities = identities.entities();

@@ -78,7 +78,13 @@ abstract class IdentityFixture {
     final Identities gateway(SwitchSource limits) {
         MetadataService metadata = new MetadataService(group, clock, Random::new, Duration.ofMillis(50));
         return Identities.of(
-                metadata, new ClusterCredentials(metadata, sealer, clock), sealer, limits, clock, new SecureRandom(), Shares.standard());
+                metadata,
+                new ClusterCredentials(metadata, sealer, clock),
+                sealer,
+                limits,
+                clock,
+                new SecureRandom(),
+                Shares.standard());
     }
 
     User user(Account account, String name, String... builtIn) throws RequestException {

@@ -143,12 +143,14 @@ final class StoredCallersMatrixTest extends IdentityFixture {
         group.given().bucket("photos", lab.id());
         MetadataService metadata = new MetadataService(group, clock, Random::new, Duration.ofSeconds(1));
         BucketDocuments documents = new BucketDocuments(metadata);
-        Authorizer access = new Authorizer(new StoredFacts(
-                metadata,
-                documents,
-                new AccountBlocks(metadata, clock),
-                new KeyStore(metadata, RootKeys.NONE, "us-east-1", clock, new SecureRandom()),
-                TestSwitches.of()), Shares.standard());
+        Authorizer access = new Authorizer(
+                new StoredFacts(
+                        metadata,
+                        documents,
+                        new AccountBlocks(metadata, clock),
+                        new KeyStore(metadata, RootKeys.NONE, "us-east-1", clock, new SecureRandom()),
+                        TestSwitches.of()),
+                Shares.standard());
         // A form is signed in its body, and then decided about as PutObject is.
         List<Stand> operations = CatalogFixture.CATALOG.operations().stream()
                 .filter(operation -> !operation.spec().name().equals("PostObject"))
@@ -164,7 +166,9 @@ final class StoredCallersMatrixTest extends IdentityFixture {
                         documents,
                         TestSwitches.of(),
                         answered -> {},
-                        AuditLog.NONE, AccessLog.NONE, Shares.standard()),
+                        AuditLog.NONE,
+                        AccessLog.NONE,
+                        Shares.standard()),
                 operations);
         assertThat(operations).hasSizeGreaterThan(50);
         for (Sender sender : senders()) {

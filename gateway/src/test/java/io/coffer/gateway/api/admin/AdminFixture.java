@@ -96,7 +96,8 @@ abstract class AdminFixture {
     final BackupJobs backups = new BackupJobs(group, sealer.sealer(), clock, random);
     final ClusterCredentials credentials = new ClusterCredentials(metadata, sealer, clock);
     final Profiles profiles = new Profiles(metadata, new BucketDocuments(metadata), Layer.EMPTY, clock);
-    final Identities identities = Identities.of(metadata, credentials, sealer, profiles, clock, new SecureRandom(), Shares.standard());
+    final Identities identities =
+            Identities.of(metadata, credentials, sealer, profiles, clock, new SecureRandom(), Shares.standard());
     final List<AuditEvent> events = new ArrayList<>();
     final Domains domains =
             new Domains(metadata, sealer.sealer(), new Hosts(profiles, List.of("s3.example.com")), clock);
@@ -139,12 +140,14 @@ abstract class AdminFixture {
                     new PublicAddresses(List.of()),
                     new BucketChanges(metadata, new BucketCache(metadata, clock)),
                     new BucketDocuments(metadata),
-                    new Authorizer(new StoredFacts(
-                            metadata,
-                            new BucketDocuments(metadata),
-                            new AccountBlocks(metadata, clock),
-                            masterKeys,
-                            profiles), Shares.standard()),
+                    new Authorizer(
+                            new StoredFacts(
+                                    metadata,
+                                    new BucketDocuments(metadata),
+                                    new AccountBlocks(metadata, clock),
+                                    masterKeys,
+                                    profiles),
+                            Shares.standard()),
                     Outbound.DEFAULT,
                     sealer.sealer()),
             new Verifier(

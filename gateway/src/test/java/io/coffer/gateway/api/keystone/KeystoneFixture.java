@@ -63,8 +63,14 @@ final class KeystoneFixture implements AutoCloseable {
         MetadataService metadata =
                 new MetadataService(group, clock, ThreadLocalRandom::current, Duration.ofMillis(100));
         SecretSealer sealer = new SecretSealer(new Sealer(new byte[32], random));
-        this.identities =
-                Identities.of(metadata, new ClusterCredentials(metadata, sealer, clock), sealer, limits, clock, random, Shares.standard());
+        this.identities = Identities.of(
+                metadata,
+                new ClusterCredentials(metadata, sealer, clock),
+                sealer,
+                limits,
+                clock,
+                random,
+                Shares.standard());
         this.handler = new KeystoneService(
                         new RequestIds(clock, ThreadLocalRandom::current), identities, events::add, clock)
                 .before(passedOn::add);

@@ -76,7 +76,13 @@ final class MinioFixture implements AutoCloseable {
                 new MetadataService(metadata, clock, ThreadLocalRandom::current, Duration.ofMillis(200));
         SecretSealer sealer = new SecretSealer(new Sealer(new byte[32], RANDOM));
         this.identities = Identities.of(
-                service, new ClusterCredentials(service, sealer, clock), sealer, TestSwitches.of(), clock, RANDOM, Shares.standard());
+                service,
+                new ClusterCredentials(service, sealer, clock),
+                sealer,
+                TestSwitches.of(),
+                clock,
+                RANDOM,
+                Shares.standard());
         Protections protections =
                 new Protections(service, new ClusterMapCache(service, clock), "replica-3", Duration.ZERO);
         this.info = new ServerInfo(service, protections, "1.2.3", clock);

@@ -23,14 +23,16 @@ final class NamedValueTest {
     @AutoClose
     private final MemoryMetadata group = new MemoryMetadata(() -> NOW);
 
-    private final MetadataService metadata =
-            new MetadataService(group, () -> Instant.ofEpochMilli(NOW), ThreadLocalRandom::current, Duration.ofSeconds(10));
+    private final MetadataService metadata = new MetadataService(
+            group, () -> Instant.ofEpochMilli(NOW), ThreadLocalRandom::current, Duration.ofSeconds(10));
     private final NamedValue<String> value = NamedValue.ofText(metadata, "name");
 
     /** Another writer stores a text just before each of the next writes. */
     private void overtake(int writes) {
         group.intercept(Interceptor.before(call -> group.given()
-                        .document(((ClusterCommand.SetDocument) call.message()).name(), StandardCharsets.UTF_8.encode("other")))
+                        .document(
+                                ((ClusterCommand.SetDocument) call.message()).name(),
+                                StandardCharsets.UTF_8.encode("other")))
                 .times(writes)
                 .when(MetadataCall::isCommand));
     }
@@ -47,7 +49,8 @@ final class NamedValueTest {
     void aChangeGivesUpAfterTooManyConflicts() throws Exception {
         overtake(NamedValue.MAX_ATTEMPTS);
         assertThatThrownBy(() -> value.update(text -> text + " mine"))
-                .isInstanceOfSatisfying(RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.STALE_EPOCH));
+                .isInstanceOfSatisfying(
+                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.STALE_EPOCH));
         assertThat(value.read().value()).isEqualTo("other");
     }
 

@@ -2,11 +2,8 @@ package io.coffer.gateway.api.admin.cluster;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
-import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.cluster.HeldOrphans.Reason;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -26,7 +23,8 @@ final class OrphanOperations {
 
     OrphanOperations(MetadataService metadata) {
         this.metadata = metadata;
-        this.orphans = new NamedValue<>(metadata, HeldOrphans.NAME, HeldOrphans.NONE, HeldOrphans::decode, HeldOrphans::encode);
+        this.orphans = new NamedValue<>(
+                metadata, HeldOrphans.NAME, HeldOrphans.NONE, HeldOrphans::decode, HeldOrphans::encode);
     }
 
     record ListedOrphans(

@@ -11,7 +11,6 @@ import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.json.JsonReader;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The answers of the admin interface about users, groups, roles and policies. */
 final class EntityJson {

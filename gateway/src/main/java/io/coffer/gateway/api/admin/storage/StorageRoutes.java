@@ -6,8 +6,8 @@ import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.gateway.api.admin.route.AdminParts;
-import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
 import java.util.List;
 import java.util.stream.Stream;

@@ -17,7 +17,6 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.CopySource;
 import io.coffer.gateway.core.header.ReadConditions;
-import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.header.WriteConditions;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.switches.Choices;

@@ -75,7 +75,13 @@ public final class StsFixture implements AutoCloseable {
                 new MetadataService(group, clock, ThreadLocalRandom::current, Duration.ofSeconds(30));
         SecretSealer sealer = new SecretSealer(new Sealer(new byte[32], random));
         this.identities = Identities.of(
-                metadata, new ClusterCredentials(metadata, sealer, clock), sealer, TestSwitches.of(), clock, random, Shares.standard());
+                metadata,
+                new ClusterCredentials(metadata, sealer, clock),
+                sealer,
+                TestSwitches.of(),
+                clock,
+                random,
+                Shares.standard());
         this.entities = identities.entities();
         for (int version = 2; version <= KnownVersions.IDENTITIES; version++) {
             group.tell(new ClusterCommand.RaiseClusterVersion(version));

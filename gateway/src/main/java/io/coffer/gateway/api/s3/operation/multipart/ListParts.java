@@ -93,7 +93,8 @@ public final class ListParts implements Operation {
 
     private PartsPage page(Bucket bucket, String key, UploadId id, int marker, int limit) throws RequestException {
         try {
-            return metadata.query(bucket, key, partition -> new UploadQuery.ListParts(partition, key, id, marker, limit));
+            return metadata.query(
+                    bucket, key, partition -> new UploadQuery.ListParts(partition, key, id, marker, limit));
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, key, id.toString());
         }

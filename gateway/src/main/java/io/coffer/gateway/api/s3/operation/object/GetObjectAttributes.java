@@ -143,7 +143,8 @@ public final class GetObjectAttributes implements Operation {
 
     private ObjectVersion find(Bucket bucket, String key, VersionSelector asked) throws RequestException {
         try {
-            return metadata.query(bucket, key, partition -> new ObjectQuery.GetObject(partition, key, asked, Window.NONE))
+            return metadata.query(
+                            bucket, key, partition -> new ObjectQuery.GetObject(partition, key, asked, Window.NONE))
                     .version();
         } catch (RefusedException e) {
             throw ObjectErrors.refused(e, key, asked);
