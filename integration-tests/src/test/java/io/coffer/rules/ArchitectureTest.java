@@ -20,7 +20,8 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.gateway.store.metadata.NamedValue;
+import io.coffer.common.metadata.value.NamedValue;
+import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
@@ -188,15 +189,12 @@ final class ArchitectureTest {
     }
 
     @Test
-    void theGatewayWritesNamedValuesThroughOneClass() {
+    void namedValuesAreWrittenThroughOneClass() {
         check(noClasses()
                 .that()
-                .resideInAnyPackage(packages("gateway"))
-                .and()
-                .doNotBelongToAnyOf(NamedValue.class)
+                .doNotBelongToAnyOf(NamedValue.class, ClusterCommand.SetDocument.class)
                 .should()
-                .dependOnClassesThat()
-                .belongToAnyOf(ClusterCommand.SetDocument.class));
+                .callConstructor(ClusterCommand.SetDocument.class, String.class, long.class, ByteBuffer.class));
     }
 
     /** Jackson's defaults keep the last of two members with one name, which can drop a statement of a policy. */

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
-import io.coffer.gateway.store.metadata.NamedValue;
+import io.coffer.common.metadata.value.NamedValue;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
@@ -88,6 +89,18 @@ final class FormatsTest {
                         "classes that store something and are on no page in %s: describe what they store, and hold it by golden bytes",
                         PAGES)
                 .isEmpty();
+    }
+
+    @Test
+    void thePageOfNamedValuesListsAllNamesAndNoOthers() {
+        Pattern name = Pattern.compile("`([a-z-]+/?)[^`]*`");
+        assertThat(Checkout.read(checkout.root.resolve(PAGES).resolve("documents.md"))
+                        .lines()
+                        .filter(line -> line.startsWith("| `"))
+                        .flatMap(row -> name.matcher(row.substring(0, row.indexOf('|', 1)))
+                                .results())
+                        .map(found -> found.group(1)))
+                .containsExactlyInAnyOrderElementsOf(ValueNames.all());
     }
 
     private static boolean stores(JavaCall<?> call) {

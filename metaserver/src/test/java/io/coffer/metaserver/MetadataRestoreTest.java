@@ -22,6 +22,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand;
@@ -179,7 +180,8 @@ final class MetadataRestoreTest {
                 assertThat(next.partitions().getFirst().id())
                         .isGreaterThan(later.partitions().getFirst().id());
                 put(client, next, "four");
-                DocumentReply held = get(client.query(GroupId.SYSTEM, new ClusterQuery.GetDocument(HeldOrphans.NAME)));
+                DocumentReply held =
+                        get(client.query(GroupId.SYSTEM, new ClusterQuery.GetDocument(ValueNames.HELD_ORPHANS)));
                 assertThat(HeldOrphans.decode(held.value()).restoredMillis()).isEqualTo(NOW);
             }
         }
@@ -258,7 +260,7 @@ final class MetadataRestoreTest {
         }
         try (MetaServer server = open(temp.resolve("new"))) {
             DocumentReply held =
-                    get(server.client().query(GroupId.SYSTEM, new ClusterQuery.GetDocument(HeldOrphans.NAME)));
+                    get(server.client().query(GroupId.SYSTEM, new ClusterQuery.GetDocument(ValueNames.HELD_ORPHANS)));
             assertThat(HeldOrphans.decode(held.value()).restoredMillis()).isGreaterThan(born);
         }
     }

@@ -9,6 +9,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccessKey;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountQuery;
@@ -141,7 +142,7 @@ public final class ClusterRestore {
                 throws DamagedException {
             ClusterKey key = backup.clusterKey();
             try {
-                ByteBuffer sealed = states.ask(new ClusterQuery.GetDocument(AuthorityDocument.NAME))
+                ByteBuffer sealed = states.ask(new ClusterQuery.GetDocument(ValueNames.AUTHORITY))
                         .value();
                 return new Secrets(AuthorityDocument.open(sealed, key, random), rootCredentials(states, key, random));
             } catch (RefusedException e) {

@@ -14,6 +14,7 @@ import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.remote.MetaserverProbe;
 import io.coffer.common.rpc.CertificateAuthority;
@@ -267,7 +268,7 @@ public final class MetaserverProcess implements RoleProcess {
     private static Optional<CertificateAuthority> storedAuthority(MetaServer meta, ClusterKey key, SecureRandom random)
             throws StartException {
         try {
-            Optional<DocumentReply> document = meta.storedDocument(AuthorityDocument.NAME);
+            Optional<DocumentReply> document = meta.storedDocument(ValueNames.AUTHORITY);
             return document.isPresent()
                     ? Optional.of(AuthorityDocument.open(document.get().value(), key, random))
                     : Optional.empty();

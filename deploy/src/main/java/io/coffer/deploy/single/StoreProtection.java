@@ -5,12 +5,13 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.StartException;
 import io.coffer.deploy.role.DefaultPolicy;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.NamedValue;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
@@ -26,7 +27,7 @@ final class StoreProtection {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final MetadataService metadata;
-    private final NamedValue<String> defaultPolicy;
+    private final NamedValue<String, RequestException> defaultPolicy;
     private final Optional<String> noted;
     private final ProtectionScheme scheme;
 
@@ -37,7 +38,7 @@ final class StoreProtection {
     StoreProtection(MetadataClient client, String configured, int directories, boolean isNew)
             throws StartException, RequestException {
         this.metadata = new MetadataService(client, WallClock.SYSTEM::now, ThreadLocalRandom::current, TIMEOUT);
-        this.defaultPolicy = NamedValue.ofText(metadata, DefaultPolicy.NAME);
+        this.defaultPolicy = NamedValue.ofText(metadata, ValueNames.DEFAULT_POLICY);
         this.noted = Optional.of(defaultPolicy.read().value()).filter(text -> !text.isEmpty());
         if (isNew) {
             this.scheme = ofNewStore(configured, directories);

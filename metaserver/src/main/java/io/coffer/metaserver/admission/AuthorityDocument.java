@@ -1,12 +1,14 @@
 package io.coffer.metaserver.admission;
 
 import io.coffer.common.id.GroupId;
-import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.metadata.value.TimedCalls;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.seal.Sealer;
@@ -15,18 +17,16 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /**
  * The cluster's certificate authority, sealed with the cluster's key, as the system group keeps it. Only metaservers have a use for
  * it: whoever serves documents to other nodes must not give them this one. Thread-safe.
  */
 public final class AuthorityDocument {
-    /** Its name among the documents of the system group. */
-    public static final String NAME = "authority";
 
-    private static final String SEALED_OF = "document:" + NAME;
+    private static final String SEALED_OF = "document:" + ValueNames.AUTHORITY;
 
     private final MetadataClient metadata;
     private final Sealer sealer;
@@ -42,7 +42,7 @@ public final class AuthorityDocument {
 
     /** The authority; fails like every query, and with NO_SUCH_DOCUMENT before it was stored. */
     CompletableFuture<CertificateAuthority> read() {
-        return metadata.query(GroupId.SYSTEM, new ClusterQuery.GetDocument(NAME))
+        return metadata.query(GroupId.SYSTEM, new ClusterQuery.GetDocument(ValueNames.AUTHORITY))
                 .thenApply(document -> open(document.value()));
     }
 
@@ -69,24 +69,12 @@ public final class AuthorityDocument {
     }
 
     /** Stores the first authority. The same again changes nothing; another one is refused with STALE_EPOCH. */
-    CompletableFuture<Void> store(CertificateAuthority authority) {
-        RequestId request = RequestId.create(metadata.birthMillis(clock.millis()), random);
-        ByteBuffer sealed = sealer.seal(SEALED_OF, authority.encode());
-        return metadata.submit(GroupId.SYSTEM, request, new ClusterCommand.SetDocument(NAME, 0, sealed))
-                .<Void>thenApply(stored -> null)
-                .exceptionallyCompose(failure -> isConflict(failure)
-                        ? read().thenAccept(stored -> {
-                            if (!stored.certificate().equals(authority.certificate())) {
-                                throw new CompletionException(new RefusedException(
-                                        Refusal.STALE_EPOCH, "the cluster has another certificate authority"));
-                            }
-                        })
-                        : CompletableFuture.failedFuture(failure));
-    }
-
-    private static boolean isConflict(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        return cause instanceof RefusedException refused && refused.refusal() == Refusal.STALE_EPOCH;
+    void store(CertificateAuthority authority, Duration timeout) throws MetadataUnavailableException, RefusedException {
+        NamedValue<ByteBuffer, MetadataUnavailableException> value =
+                NamedValue.ofBytes(TimedCalls.of(metadata, clock, random, timeout), ValueNames.AUTHORITY);
+        if (!value.replace(0, sealer.seal(SEALED_OF, authority.encode()))
+                && !open(value.read().value()).certificate().equals(authority.certificate())) {
+            throw new RefusedException(Refusal.STALE_EPOCH, "the cluster has another certificate authority");
+        }
     }
 }

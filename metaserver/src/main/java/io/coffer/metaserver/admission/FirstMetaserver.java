@@ -21,9 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -124,18 +121,7 @@ public final class FirstMetaserver {
         if (authority.isEmpty()) {
             return;
         }
-        AuthorityDocument document = new AuthorityDocument(metadata, clusterKey, clock, random);
-        try {
-            document.store(authority.get()).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            switch (e.getCause()) {
-                case RefusedException refused -> throw refused;
-                case MetadataUnavailableException unavailable -> throw unavailable;
-                case null, default -> throw new IllegalStateException("could not store the authority", e);
-            }
-        } catch (TimeoutException e) {
-            throw new MetadataUnavailableException("no answer in time", e);
-        }
+        new AuthorityDocument(metadata, clusterKey, clock, random).store(authority.get(), TIMEOUT);
         keys.delete(AUTHORITY_FILE);
         keys.syncDirectory("");
         LOG.info("the system group has the certificate authority");

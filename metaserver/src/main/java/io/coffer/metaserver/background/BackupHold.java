@@ -5,14 +5,13 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.BackupMarks;
-import io.coffer.common.metadata.cluster.ClusterQuery;
-import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.reclaim.QueueReply;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.metadata.value.NamedValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +31,7 @@ public final class BackupHold {
     private static final Logger LOG = LoggerFactory.getLogger(BackupHold.class);
 
     private final Calls calls;
+    private final NamedValue<BackupMarks, MetadataUnavailableException> marks;
     private final BackupRetention retention;
     private final Map<GroupId, Tally> tallies = new ConcurrentHashMap<>();
     private final AtomicLong givenUpBytes = new AtomicLong();
@@ -57,25 +57,23 @@ public final class BackupHold {
 
     BackupHold(Calls calls, BackupRetention retention) {
         this.calls = calls;
+        this.marks = new NamedValue<>(
+                calls.systemGroup(),
+                ValueNames.BACKUP_MARKS,
+                BackupMarks.NONE,
+                BackupMarks::decode,
+                BackupMarks::encode);
         this.retention = retention;
     }
 
     /** The due time from which a group's extents are kept; empty if none are. Both times are those of the group's queue. */
-    OptionalLong mark(GroupId group, long nowMillis)
-            throws MetadataUnavailableException, RefusedException, InterruptedException {
+    OptionalLong mark(GroupId group, long nowMillis) throws MetadataUnavailableException {
         if (retention.keepDeleted().isZero()) {
             return OptionalLong.empty();
         }
-        try {
-            DocumentReply marks = calls.ask(GroupId.SYSTEM, new ClusterQuery.GetDocument(BackupMarks.NAME));
-            return BackupMarks.decode(marks.value())
-                    .earliest(group, nowMillis - retention.keepDeleted().toMillis());
-        } catch (RefusedException e) {
-            if (e.refusal() != Refusal.NO_SUCH_DOCUMENT) {
-                throw e;
-            }
-            return OptionalLong.empty();
-        }
+        return marks.read()
+                .value()
+                .earliest(group, nowMillis - retention.keepDeleted().toMillis());
     }
 
     /**

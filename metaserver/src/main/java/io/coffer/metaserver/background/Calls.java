@@ -10,6 +10,8 @@ import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.value.SystemGroupCalls;
+import io.coffer.common.metadata.value.TimedCalls;
 import io.coffer.common.time.WallClock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -40,6 +42,10 @@ final class Calls {
     <R extends Reply> R tell(GroupId group, Command<R> command)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         return await(client.submit(group, RequestId.create(client.birthMillis(clock.millis()), random), command));
+    }
+
+    SystemGroupCalls<MetadataUnavailableException> systemGroup() {
+        return TimedCalls.of(client, clock, random, Limits.CALL_TIMEOUT);
     }
 
     ClusterMap map() throws MetadataUnavailableException, RefusedException, InterruptedException {

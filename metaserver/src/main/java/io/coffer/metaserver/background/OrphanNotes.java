@@ -2,24 +2,22 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterCommand.SetDocument;
-import io.coffer.common.metadata.cluster.ClusterQuery.GetDocument;
-import io.coffer.common.metadata.cluster.DocumentReply;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.value.NamedValue;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@link HeldOrphans} as the system group keeps them: read, and changed though others change them, too. Thread-safe. */
+/** Reads and changes the {@link HeldOrphans} that the system group stores. Thread-safe. */
 final class OrphanNotes {
     private static final Logger LOG = LoggerFactory.getLogger(OrphanNotes.class);
 
     private final Calls calls;
+    private final NamedValue<HeldOrphans, MetadataUnavailableException> stored;
 
     /** What was read or written last, for metrics. */
     private volatile HeldOrphans last = HeldOrphans.NONE;
@@ -29,37 +27,22 @@ final class OrphanNotes {
 
     OrphanNotes(Calls calls) {
         this.calls = calls;
+        this.stored = new NamedValue<>(
+                calls.systemGroup(),
+                ValueNames.HELD_ORPHANS,
+                HeldOrphans.NONE,
+                HeldOrphans::decode,
+                HeldOrphans::encode);
     }
 
-    private record Kept(long revision, HeldOrphans held) {}
-
-    HeldOrphans read() throws MetadataUnavailableException, RefusedException, InterruptedException {
-        return kept().held();
+    HeldOrphans read() throws MetadataUnavailableException {
+        HeldOrphans held = stored.read().value();
+        last = held;
+        return held;
     }
 
-    private Kept kept() throws MetadataUnavailableException, RefusedException, InterruptedException {
-        try {
-            DocumentReply document = calls.ask(GroupId.SYSTEM, new GetDocument(HeldOrphans.NAME));
-            last = HeldOrphans.decode(document.value());
-            return new Kept(document.revision(), last);
-        } catch (RefusedException e) {
-            if (e.refusal() != Refusal.NO_SUCH_DOCUMENT) {
-                throw e;
-            }
-            last = HeldOrphans.NONE;
-            return new Kept(0, HeldOrphans.NONE);
-        }
-    }
-
-    void change(UnaryOperator<HeldOrphans> change)
-            throws MetadataUnavailableException, RefusedException, InterruptedException {
-        Kept kept = kept();
-        HeldOrphans changed = change.apply(kept.held());
-        if (!changed.equals(kept.held())) {
-            // Refused if somebody else was first; whoever wanted this comes again.
-            calls.tell(GroupId.SYSTEM, new SetDocument(HeldOrphans.NAME, kept.revision(), changed.encode()));
-            last = changed;
-        }
+    void change(UnaryOperator<HeldOrphans> change) throws MetadataUnavailableException, RefusedException {
+        last = stored.update(change::apply).value();
     }
 
     /** As last seen here: by the leader of the system group, within seconds. */

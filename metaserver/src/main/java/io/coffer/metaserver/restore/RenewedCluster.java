@@ -3,6 +3,7 @@ package io.coffer.metaserver.restore;
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.job.BackupAgenda;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.Partition;
@@ -69,18 +70,18 @@ final class RenewedCluster {
         // Chunks from after the backup stay until an operator decides; what he said before the restore was about
         // others.
         long heldBefore = Math.max(nowMillis, unknown.newestMillis() + 1);
-        put(HeldOrphans.NAME, HeldOrphans.NONE.restoredAt(heldBefore).encode());
-        put(BackupNotes.NAME, notes.encode());
-        DocumentReply marks = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(BackupMarks.NAME));
+        put(ValueNames.HELD_ORPHANS, HeldOrphans.NONE.restoredAt(heldBefore).encode());
+        put(ValueNames.BACKUP_NOTES, notes.encode());
+        DocumentReply marks = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.BACKUP_MARKS));
         if (marks != null) {
             // The backup has copied itself as one that is running.
             BackupMarks copied = BackupMarks.decode(marks.value());
-            put(BackupMarks.NAME, copied.finish(copied.begun()).encode());
+            put(ValueNames.BACKUP_MARKS, copied.finish(copied.begun()).encode());
         }
-        DocumentReply agenda = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(BackupAgenda.NAME));
+        DocumentReply agenda = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(ValueNames.BACKUP_JOBS));
         if (agenda != null) {
             put(
-                    BackupAgenda.NAME,
+                    ValueNames.BACKUP_JOBS,
                     BackupAgenda.open(agenda.value(), sealer).withoutJob().seal(sealer));
         }
         Map<GroupId, Map<Long, StoredPartition>> partitions = new HashMap<>();

@@ -3,10 +3,10 @@ package io.coffer.metaserver.rpc;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.codec.IdCodec;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.rpc.CallerIdentity;
 import io.coffer.common.rpc.PeerIdentity;
 import io.coffer.common.rpc.Removal;
-import io.coffer.metaserver.admission.AuthorityDocument;
 import io.coffer.proto.metadata.CommandMessages.Command;
 import io.coffer.proto.metadata.QueryMessages.Query;
 import io.coffer.proto.metadata.ValueMessages.Id128;
@@ -216,7 +216,7 @@ public final class CallerRights implements ServerInterceptor {
     private static boolean maySee(PeerIdentity caller, String document) {
         return switch (caller.role()) {
             case METASERVER -> true;
-            case GATEWAY -> !document.equals(AuthorityDocument.NAME);
+            case GATEWAY -> !document.equals(ValueNames.AUTHORITY);
             case DATASERVER -> false;
         };
     }

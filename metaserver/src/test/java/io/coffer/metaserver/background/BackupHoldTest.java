@@ -14,6 +14,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.common.metadata.cluster.BackupMarks;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -148,7 +149,7 @@ final class BackupHoldTest {
         metadata.intercept(Interceptor.before(call -> {
                     metadata.given()
                             .document(
-                                    BackupMarks.NAME,
+                                    ValueNames.BACKUP_MARKS,
                                     BackupMarks.NONE
                                             .begin(Map.of(ONE, time.millis()))
                                             .encode());

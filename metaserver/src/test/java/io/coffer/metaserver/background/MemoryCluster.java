@@ -22,6 +22,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccountCommand;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketQuery;
@@ -145,7 +146,7 @@ public final class MemoryCluster implements ChunkStores, AutoCloseable {
     }
 
     HeldOrphans heldOrphans() {
-        return metadata.document(HeldOrphans.NAME)
+        return metadata.document(ValueNames.HELD_ORPHANS)
                 .map(document -> HeldOrphans.decode(document.value()))
                 .orElse(HeldOrphans.NONE);
     }
@@ -156,7 +157,7 @@ public final class MemoryCluster implements ChunkStores, AutoCloseable {
         for (DiskId disk : chunks.keySet()) {
             held = held.allow(disk);
         }
-        metadata.given().document(HeldOrphans.NAME, held.encode());
+        metadata.given().document(ValueNames.HELD_ORPHANS, held.encode());
     }
 
     public void addDisk(NodeId node, DiskId disk) {

@@ -14,6 +14,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.cluster.HeldOrphans.Reason;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -227,7 +228,9 @@ final class OrphanCollectorTest {
         cluster.groups.all().forEach(metadata::lose);
         pass();
         metadata.given()
-                .document(HeldOrphans.NAME, cluster.heldOrphans().allow(FIRST).encode());
+                .document(
+                        ValueNames.HELD_ORPHANS,
+                        cluster.heldOrphans().allow(FIRST).encode());
 
         pass();
         pass();
@@ -263,7 +266,7 @@ final class OrphanCollectorTest {
         time.advance(Duration.ofHours(26));
         metadata.given()
                 .document(
-                        HeldOrphans.NAME,
+                        ValueNames.HELD_ORPHANS,
                         HeldOrphans.NONE.restoredAt(time.millis()).encode());
 
         pass();

@@ -15,6 +15,7 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.Versioning;
@@ -254,7 +255,8 @@ final class ReclaimSim {
             try {
                 cluster.backups().finishKeeping(backup.marks);
             } finally {
-                DocumentReply stored = metadata.document(BackupMarks.NAME).orElseThrow();
+                DocumentReply stored =
+                        metadata.document(ValueNames.BACKUP_MARKS).orElseThrow();
                 if (BackupMarks.decode(stored.value()).finished().equals(backup.marks)) {
                     newest = backup;
                 }

@@ -5,6 +5,7 @@ import io.coffer.common.backup.BackupException;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.seal.Sealer;
 import io.coffer.proto.backup.JobMessages;
 import java.nio.ByteBuffer;
@@ -18,15 +19,13 @@ import java.util.Optional;
  * which it changes. See docs/internals/formats/backup-jobs.md.
  */
 public record BackupAgenda(Optional<BackupJob> job, Optional<BackupSchedule> schedule) {
-    /** The value's name. */
-    public static final String NAME = "backup-jobs";
 
     static final BackupAgenda EMPTY = new BackupAgenda(Optional.empty(), Optional.empty());
 
     /** The schedule leaves a job that has ended in place for this long, so that whoever waits for it sees its result. */
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
-    private static final String SEALED_OF = "document:" + NAME;
+    private static final String SEALED_OF = "document:" + ValueNames.BACKUP_JOBS;
 
     BackupAgenda at(long nowMillis) {
         return new BackupAgenda(job.map(last -> last.at(nowMillis)), schedule);

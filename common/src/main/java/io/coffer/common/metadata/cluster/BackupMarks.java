@@ -19,8 +19,6 @@ import java.util.regex.Pattern;
  * @param begun the marks of a later backup that is running or has failed; empty if there is none
  */
 public record BackupMarks(Map<GroupId, Long> finished, Map<GroupId, Long> begun) {
-    /** The value's name. */
-    public static final String NAME = "backup-marks";
 
     public static final BackupMarks NONE = new BackupMarks(Map.of(), Map.of());
 

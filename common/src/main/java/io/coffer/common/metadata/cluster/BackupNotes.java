@@ -14,8 +14,6 @@ import java.util.regex.Pattern;
  * @param lastMillis when the newest backup that is whole was made; 0 if there is none
  */
 public record BackupNotes(UUID history, long lastMillis) {
-    /** The value's name. */
-    public static final String NAME = "backup-notes";
 
     private static final String HEAD = "coffer-backup-notes: 1\nhistory: ";
     private static final String LAST = "\nlast: ";

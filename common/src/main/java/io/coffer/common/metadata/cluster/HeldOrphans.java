@@ -17,8 +17,6 @@ import java.util.function.Predicate;
  * @param items at most one for each disk and reason
  */
 public record HeldOrphans(long restoredMillis, List<Item> items) {
-    /** The value's name. */
-    public static final String NAME = "held-orphans";
 
     public static final HeldOrphans NONE = new HeldOrphans(0, List.of());
 

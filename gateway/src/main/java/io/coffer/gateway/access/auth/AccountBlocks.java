@@ -3,6 +3,7 @@ package io.coffer.gateway.access.auth;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.bucket.PublicAccessBlock;
@@ -23,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * suspension. Both are remembered for a second. Thread-safe.
  */
 public final class AccountBlocks {
-    private static final String NAME = "account-public-access-block/";
 
     private final MetadataService metadata;
     private final AccountDocuments documents;
@@ -32,7 +32,7 @@ public final class AccountBlocks {
 
     public AccountBlocks(MetadataService metadata, InstantSource clock) {
         this.metadata = metadata;
-        this.documents = new AccountDocuments(metadata, NAME);
+        this.documents = new AccountDocuments(metadata, ValueNames.ACCOUNT_PUBLIC_ACCESS_BLOCK);
         this.blocks = new Recent<AccountId, @Nullable PublicAccessBlock>(clock);
         this.suspensions = new Recent<>(clock);
     }

@@ -2,10 +2,10 @@ package io.coffer.gateway.access.settings;
 
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.NamedValue;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,8 @@ final class NamedTexts {
     }
 
     /** Changes a text. Its revision rises even if the text stays the same, which {@link OperatorGuards} relies on. */
-    void change(String name, NamedValue.Change<String, RequestException> change) throws RequestException {
+    void change(String name, NamedValue.Change<String, RequestException, RequestException> change)
+            throws RequestException {
         try {
             NamedValue.ofText(metadata, name).rewrite(change);
         } catch (RefusedException e) {

@@ -1,6 +1,7 @@
 package io.coffer.gateway.access.settings;
 
 import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.ObjectOwnership;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switch;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What buckets get when their creators don't say what they want: by the cluster's configuration, or by what is set for an account. Thread-safe. */
 public final class NewBuckets {
-    private static final String OWNERSHIP = "account-object-ownership/";
 
     private final SwitchSource switches;
     private final AccountDocuments ownerships;
@@ -23,7 +23,7 @@ public final class NewBuckets {
     public NewBuckets(MetadataService metadata, SwitchSource switches) {
         this.switches = switches;
 
-        this.ownerships = new AccountDocuments(metadata, OWNERSHIP);
+        this.ownerships = new AccountDocuments(metadata, ValueNames.ACCOUNT_OBJECT_OWNERSHIP);
     }
 
     /** The ownership of objects in a bucket that the account makes. */

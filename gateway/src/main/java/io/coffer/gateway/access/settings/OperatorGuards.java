@@ -1,6 +1,7 @@
 package io.coffer.gateway.access.settings;
 
 import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Layer;
@@ -98,9 +99,9 @@ final class OperatorGuards {
 
     private static String nameOf(Holder holder) {
         return switch (holder) {
-            case Holder.OfAccount(AccountId account) -> "account-guards/" + account.value();
+            case Holder.OfAccount(AccountId account) -> ValueNames.ACCOUNT_GUARDS + account.value();
             case Holder.OfBucket(Bucket bucket) ->
-                "bucket-guards/" + bucket.id().value();
+                ValueNames.BUCKET_GUARDS + bucket.id().value();
             case Holder.OfCluster _, Holder.OfTenant _ ->
                 throw new IllegalStateException("only operators change the " + holder.level());
         };

@@ -5,6 +5,7 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.identity.Tenant;
+import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Layer;
@@ -12,7 +13,6 @@ import io.coffer.gateway.core.switches.Level;
 import io.coffer.gateway.core.switches.Profile;
 import io.coffer.gateway.core.switches.ProfileName;
 import io.coffer.gateway.core.switches.Switches;
-import io.coffer.gateway.store.metadata.NamedValue;
 import org.jspecify.annotations.Nullable;
 
 /** What the levels resolve to at one revision of the catalog; each is worked out when it is first asked for. Thread-safe. */

@@ -3,9 +3,11 @@ package io.coffer.gateway.access.settings;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.identity.IdentityQuery;
 import io.coffer.common.metadata.identity.Tenant;
+import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.BuiltInProfiles;
 import io.coffer.gateway.core.switches.Layer;
@@ -14,7 +16,6 @@ import io.coffer.gateway.core.switches.ProfileName;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.xml.OwnershipControls;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.NamedValue;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * rises after every change of any of them, so a gateway has only one value to watch. See {@code docs/internals/formats/switches.md}. Thread-safe.
  */
 final class StoredLayers {
-    static final String CATALOG = "profiles";
-    static final String CLUSTER = "cluster-switches";
+    static final String CATALOG = ValueNames.PROFILES;
+    static final String CLUSTER = ValueNames.CLUSTER_SWITCHES;
 
     private final MetadataService metadata;
     private final NamedTexts texts;
@@ -41,20 +42,20 @@ final class StoredLayers {
 
     /** A tenant that is made with the name of a deleted one does not inherit its switches. */
     static String nameOf(Tenant tenant) {
-        return "tenant-switches/" + tenant.name() + "/" + tenant.createdMillis();
+        return ValueNames.TENANT_SWITCHES + tenant.name() + "/" + tenant.createdMillis();
     }
 
     static String nameOf(AccountId account) {
-        return "account-switches/" + account.value();
+        return ValueNames.ACCOUNT_SWITCHES + account.value();
     }
 
     static String nameOfProfile(String name, int version) {
-        return "profile/" + name + "/" + version;
+        return ValueNames.PROFILE + name + "/" + version;
     }
 
     /** An account's object ownership is older than profiles, and stays where earlier releases look for it. */
     static String nameOfOwnership(AccountId account) {
-        return "account-object-ownership/" + account.value();
+        return ValueNames.ACCOUNT_OBJECT_OWNERSHIP + account.value();
     }
 
     Layer read(String name) throws RequestException {

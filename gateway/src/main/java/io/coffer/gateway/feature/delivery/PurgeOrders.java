@@ -1,12 +1,13 @@
 package io.coffer.gateway.feature.delivery;
 
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.feature.delivery.cache.ObjectCache;
 import io.coffer.gateway.feature.delivery.cache.Purges;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.NamedValue;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -17,10 +18,11 @@ public final class PurgeOrders {
     private static final Logger LOG = LoggerFactory.getLogger(PurgeOrders.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    private final NamedValue<Purges> orders;
+    private final NamedValue<Purges, RequestException> orders;
 
     public PurgeOrders(MetadataService metadata) {
-        this.orders = new NamedValue<>(metadata, "delivery-purges", Purges.NONE, Purges::decode, Purges::encode);
+        this.orders =
+                new NamedValue<>(metadata, ValueNames.DELIVERY_PURGES, Purges.NONE, Purges::decode, Purges::encode);
     }
 
     /** Tells all gateways to drop the cached objects whose keys begin with the prefix. */

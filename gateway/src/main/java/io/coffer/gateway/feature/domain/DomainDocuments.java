@@ -1,11 +1,12 @@
 package io.coffer.gateway.feature.domain;
 
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.seal.Sealer;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.TlsIdentity;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.NamedValue;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -19,11 +20,10 @@ import java.util.TreeMap;
  * docs/internals/formats/domains.md}. Thread-safe.
  */
 final class DomainDocuments {
-    private static final String CERTIFICATE = "domain-certificate/";
 
     private final MetadataService metadata;
     private final Sealer sealer;
-    private final NamedValue<NavigableMap<String, Domain>> list;
+    private final NamedValue<NavigableMap<String, Domain>, RequestException> list;
 
     /** Changes the list in place. It may be called again, with a newer list. */
     @FunctionalInterface
@@ -36,7 +36,7 @@ final class DomainDocuments {
         this.sealer = sealer;
         this.list = new NamedValue<>(
                 metadata,
-                "domains",
+                ValueNames.DOMAINS,
                 Collections.emptyNavigableMap(),
                 bytes -> Collections.unmodifiableNavigableMap(DomainCodec.decode(bytes)),
                 domains -> DomainCodec.encode(domains.values()));
@@ -60,7 +60,8 @@ final class DomainDocuments {
     /** @throws GeneralSecurityException if there is none, or it cannot be unsealed */
     TlsIdentity certificate(String domain) throws RequestException, GeneralSecurityException {
         byte[] pem = sealer.open(
-                CERTIFICATE + domain, sealedCertificate(domain).read().value());
+                ValueNames.DOMAIN_CERTIFICATE + domain,
+                sealedCertificate(domain).read().value());
         return new TlsIdentity(pem, pem);
     }
 
@@ -71,7 +72,7 @@ final class DomainDocuments {
      */
     long putCertificate(String domain, byte[] pem) throws RefusedException, RequestException {
         return sealedCertificate(domain)
-                .rewrite(_ -> sealer.seal(CERTIFICATE + domain, pem))
+                .rewrite(_ -> sealer.seal(ValueNames.DOMAIN_CERTIFICATE + domain, pem))
                 .revision();
     }
 
@@ -80,7 +81,7 @@ final class DomainDocuments {
         sealedCertificate(domain).replace(revision, ByteBuffer.allocate(0));
     }
 
-    private NamedValue<ByteBuffer> sealedCertificate(String domain) {
-        return NamedValue.ofBytes(metadata, CERTIFICATE + domain);
+    private NamedValue<ByteBuffer, RequestException> sealedCertificate(String domain) {
+        return NamedValue.ofBytes(metadata, ValueNames.DOMAIN_CERTIFICATE + domain);
     }
 }

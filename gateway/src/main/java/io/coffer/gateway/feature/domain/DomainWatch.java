@@ -1,12 +1,12 @@
 package io.coffer.gateway.feature.domain;
 
+import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.HostMatch;
 import io.coffer.gateway.core.host.HostNames;
 import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.HostCertificate;
 import io.coffer.gateway.core.http.TlsIdentity;
-import io.coffer.gateway.store.metadata.NamedValue;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -2,13 +2,14 @@ package io.coffer.gateway.store.kms;
 
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.encryption.KeyStoreCodec;
 import io.coffer.common.metadata.encryption.KeyUsers;
 import io.coffer.common.metadata.encryption.MasterKey;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.metadata.value.NamedValue.Stored;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.NamedValue;
-import io.coffer.gateway.store.metadata.NamedValue.Stored;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -24,8 +25,8 @@ final class KeyDocument {
     /** How old what is recalled may be: a key that was disabled is used no longer than that. */
     private static final long MAX_AGE_MILLIS = 1000;
 
-    private final NamedValue<List<MasterKey>> keys;
-    private final NamedValue<Map<UUID, KeyUsers>> users;
+    private final NamedValue<List<MasterKey>, RequestException> keys;
+    private final NamedValue<Map<UUID, KeyUsers>, RequestException> users;
     private final InstantSource clock;
     private volatile Seen last = new Seen(0, 0, List.of(), Long.MIN_VALUE);
 
@@ -38,10 +39,10 @@ final class KeyDocument {
     }
 
     KeyDocument(MetadataService metadata, InstantSource clock) {
-        this.keys =
-                new NamedValue<>(metadata, "key-store", List.of(), KeyStoreCodec::decodeKeys, KeyStoreCodec::encode);
+        this.keys = new NamedValue<>(
+                metadata, ValueNames.KEY_STORE, List.of(), KeyStoreCodec::decodeKeys, KeyStoreCodec::encode);
         this.users = new NamedValue<>(
-                metadata, "key-users", Map.of(), KeyStoreCodec::decodeUsers, KeyStoreCodec::encodeUsers);
+                metadata, ValueNames.KEY_USERS, Map.of(), KeyStoreCodec::decodeUsers, KeyStoreCodec::encodeUsers);
         this.clock = clock;
     }
 

@@ -2,6 +2,7 @@ package io.coffer.gateway.store.metadata;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ public final class AccountDocuments {
         }
     }
 
-    private NamedValue<ByteBuffer> of(AccountId account) {
+    private NamedValue<ByteBuffer, RequestException> of(AccountId account) {
         return NamedValue.ofBytes(metadata, kind + account.value());
     }
 }

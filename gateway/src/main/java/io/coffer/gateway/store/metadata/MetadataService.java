@@ -25,6 +25,7 @@ import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
+import io.coffer.common.metadata.value.SystemGroupCalls;
 import io.coffer.common.trace.Span;
 import io.coffer.common.trace.Tracing;
 import io.coffer.common.trace.Work;
@@ -57,7 +58,7 @@ import org.slf4j.LoggerFactory;
  * leader inside its deadline, always under one request id, and follows a partition that has moved. Without a leader the answer is
  * ServiceUnavailable at the deadline; under overload it is SlowDown, soon. Thread-safe.
  */
-public final class MetadataService {
+public final class MetadataService implements SystemGroupCalls<RequestException> {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataService.class);
 
     /** How often a call follows a partition map that changed under it. */
@@ -154,12 +155,19 @@ public final class MetadataService {
         return usage;
     }
 
+    @Override
     public <R extends Reply> R query(SystemGroupQuery<R> query) throws RefusedException, RequestException {
         return query(GroupId.SYSTEM, query);
     }
 
+    @Override
     public <R extends Reply> R submit(SystemGroupCommand<R> command) throws RefusedException, RequestException {
         return submit(GroupId.SYSTEM, command);
+    }
+
+    @Override
+    public RequestException failure(RefusedException refused) {
+        return Refusals.toS3(refused);
     }
 
     /** Asks the group that holds the key. */

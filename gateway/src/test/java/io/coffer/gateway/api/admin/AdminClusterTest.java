@@ -15,6 +15,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.cluster.NodeCommand;
@@ -180,7 +181,7 @@ final class AdminClusterTest extends AdminFixture {
                 List.of(
                         new HeldOrphans.Item(many, HeldOrphans.Reason.MANY, 3, 3000, false),
                         new HeldOrphans.Item(older, HeldOrphans.Reason.OLDER, 1, 100, false)));
-        group.given().document(HeldOrphans.NAME, held.encode());
+        group.given().document(ValueNames.HELD_ORPHANS, held.encode());
 
         assertThat(ok("GET", "/v1/status", "").get("heldOrphanBytes").asLong()).isEqualTo(3100);
         JsonNode item = ok("GET", "/v1/orphans", "").get("items").get(1);
@@ -190,7 +191,7 @@ final class AdminClusterTest extends AdminFixture {
 
         assertThat(run("DELETE", "/v1/orphans/" + many, "").status()).isEqualTo(204);
         assertThat(HeldOrphans.decode(
-                        group.document(HeldOrphans.NAME).orElseThrow().value()))
+                        group.document(ValueNames.HELD_ORPHANS).orElseThrow().value()))
                 .isEqualTo(held.allow(many));
         refused(run("DELETE", "/v1/orphans/" + older, ""), 409, "OlderThanMetadata");
         refused(run("DELETE", "/v1/orphans/" + disk(3), ""), 404, "NoSuchOrphans");

@@ -9,7 +9,7 @@ import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.metadata.cluster.BackupNotes;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -169,7 +169,7 @@ final class BackupOperationsTest extends AdminFixture {
 
     @Test
     void notesOfANewerReleaseDoNotKeepTheStatusFromAnswering() {
-        group.given().document(BackupNotes.NAME, StandardCharsets.US_ASCII.encode("coffer-backup-notes: 2\n"));
+        group.given().document(ValueNames.BACKUP_NOTES, StandardCharsets.US_ASCII.encode("coffer-backup-notes: 2\n"));
         assertThat(status().get("backupProblem").asString()).contains("newer release");
     }
 }

@@ -20,6 +20,21 @@ final class SwitchesFormatTest extends TenantsFixture {
     }
 
     @Test
+    void anOperatorsPublicAccessBlockIsStoredTwiceAsADocumentOfS3() {
+        String account = idOf("lab").value();
+        List<String> names = List.of("account-operator-block/" + account, "account-public-access-block/" + account);
+        call("PUT accounts/lab/public-access-block {'blockPublicPolicy':true}");
+        assertThat(names.stream().map(this::stored))
+                .containsOnly("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
+                        + "<PublicAccessBlockConfiguration xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">"
+                        + "<BlockPublicAcls>false</BlockPublicAcls><IgnorePublicAcls>false</IgnorePublicAcls>"
+                        + "<BlockPublicPolicy>true</BlockPublicPolicy><RestrictPublicBuckets>false</RestrictPublicBuckets>"
+                        + "</PublicAccessBlockConfiguration>");
+        call("DELETE accounts/lab/public-access-block");
+        assertThat(names.stream().map(this::stored)).containsOnly("");
+    }
+
+    @Test
     void layersAndProfilesAreLinesUnderTheseNames() {
         group.given().bucket("lab-data", idOf("lab"));
         group.given().bucket("guarded", idOf("office"));

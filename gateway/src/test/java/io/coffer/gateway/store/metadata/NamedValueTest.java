@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.gateway.core.error.RequestException;
 import io.coffer.metaserver.memory.Interceptor;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import io.coffer.metaserver.memory.MetadataCall;
@@ -25,7 +28,7 @@ final class NamedValueTest {
 
     private final MetadataService metadata = new MetadataService(
             group, () -> Instant.ofEpochMilli(NOW), ThreadLocalRandom::current, Duration.ofSeconds(10));
-    private final NamedValue<String> value = NamedValue.ofText(metadata, "name");
+    private final NamedValue<String, RequestException> value = NamedValue.ofText(metadata, ValueNames.PROFILES);
 
     /** Another writer stores a text just before each of the next writes. */
     private void overtake(int writes) {
@@ -35,6 +38,13 @@ final class NamedValueTest {
                                 StandardCharsets.UTF_8.encode("other")))
                 .times(writes)
                 .when(MetadataCall::isCommand));
+    }
+
+    @Test
+    void aNameMustBeListed() {
+        assertThatThrownBy(() -> NamedValue.ofText(metadata, "unlisted")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> NamedValue.ofText(metadata, ValueNames.PROFILES + "/1"))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
@@ -71,7 +81,7 @@ final class NamedValueTest {
 
     @Test
     void aSettingOfAnAccountIsStoredDespiteAConflict() throws Exception {
-        AccountDocuments settings = new AccountDocuments(metadata, "kind/");
+        AccountDocuments settings = new AccountDocuments(metadata, ValueNames.ACCOUNT_SUSPENSION);
         AccountId account = new AccountId("000000000001");
         overtake(1);
         settings.set(account, StandardCharsets.UTF_8.encode("mine"));

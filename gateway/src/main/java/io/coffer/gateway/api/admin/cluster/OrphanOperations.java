@@ -3,28 +3,29 @@ package io.coffer.gateway.api.admin.cluster;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.cluster.HeldOrphans.Reason;
+import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.NamedValue;
 import java.util.Comparator;
 import java.util.List;
 
 /** Orphaned chunks that wait for an operator's approval, in the admin interface. Thread-safe. */
 final class OrphanOperations {
     private final MetadataService metadata;
-    private final NamedValue<HeldOrphans> orphans;
+    private final NamedValue<HeldOrphans, RequestException> orphans;
 
     OrphanOperations(MetadataService metadata) {
         this.metadata = metadata;
         this.orphans = new NamedValue<>(
-                metadata, HeldOrphans.NAME, HeldOrphans.NONE, HeldOrphans::decode, HeldOrphans::encode);
+                metadata, ValueNames.HELD_ORPHANS, HeldOrphans.NONE, HeldOrphans::decode, HeldOrphans::encode);
     }
 
     record ListedOrphans(

@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin.identity;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.gateway.access.auth.AccountBlocks;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -29,7 +30,7 @@ final class AccountBlockOperations {
     AccountBlockOperations(AdminScopeCheck reach, AdminParts parts) {
         this.reach = reach;
         this.blocks = new AccountBlocks(parts.metadata(), parts.clock());
-        this.ofOperators = new AccountDocuments(parts.metadata(), "account-operator-block/");
+        this.ofOperators = new AccountDocuments(parts.metadata(), ValueNames.ACCOUNT_OPERATOR_BLOCK);
     }
 
     AccountJson.AccountBlock get(AdminRequest request) throws AdminException, RefusedException, RequestException {

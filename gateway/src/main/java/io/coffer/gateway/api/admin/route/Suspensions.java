@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin.route;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Identities;
 import io.coffer.gateway.core.error.RequestException;
@@ -20,7 +21,7 @@ public final class Suspensions {
     private final Identities identities;
 
     public Suspensions(AdminParts parts) {
-        this.marks = new AccountDocuments(parts.metadata(), "account-suspension/");
+        this.marks = new AccountDocuments(parts.metadata(), ValueNames.ACCOUNT_SUSPENSION);
         this.accounts = parts.accounts();
         this.identities = parts.identities();
     }

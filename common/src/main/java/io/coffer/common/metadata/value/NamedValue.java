@@ -1,30 +1,31 @@
-package io.coffer.gateway.store.metadata;
+package io.coffer.common.metadata.value;
 
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.DocumentReply;
-import io.coffer.gateway.core.error.RequestException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that the system group stores under a name, and that is changed by compare-and-set. The names and formats are listed in
- * {@code docs/internals/formats/documents.md}. Thread-safe.
+ * A value that the system group stores under a name, and that is changed by compare-and-set. The name must be in
+ * {@link ValueNames}. Thread-safe.
  *
  * @param <T> the decoded value, which must be immutable because readers share it
+ * @param <X> the exception for a failed call
  */
-public final class NamedValue<T> {
+public final class NamedValue<T, X extends Exception> {
     /** How often a change is tried while other writers keep changing the value. */
-    static final int MAX_ATTEMPTS = 32;
+    public static final int MAX_ATTEMPTS = 32;
 
-    private final MetadataService metadata;
+    private final SystemGroupCalls<X> group;
     private final String name;
     private final T missing;
-    private final Function<ByteBuffer, T> decoder;
+    private final Decoder<T, X> decoder;
     private final Function<T, ByteBuffer> encoder;
 
     /** Saves decoding the same bytes again for readers that poll. */
@@ -37,18 +38,22 @@ public final class NamedValue<T> {
 
     /** Computes the next value from the current one. It is called again after each conflict. */
     @FunctionalInterface
-    public interface Change<T, E extends Exception> {
-        T apply(T current) throws E, RefusedException, RequestException;
+    public interface Change<T, E extends Exception, X extends Exception> {
+        T apply(T current) throws E, RefusedException, X;
+    }
+
+    @FunctionalInterface
+    public interface Decoder<T, X extends Exception> {
+        T decode(ByteBuffer bytes) throws X;
     }
 
     /** @param missing the value before the first write */
     public NamedValue(
-            MetadataService metadata,
-            String name,
-            T missing,
-            Function<ByteBuffer, T> decoder,
-            Function<T, ByteBuffer> encoder) {
-        this.metadata = metadata;
+            SystemGroupCalls<X> group, String name, T missing, Decoder<T, X> decoder, Function<T, ByteBuffer> encoder) {
+        if (!ValueNames.isListed(name)) {
+            throw new IllegalArgumentException(name + " is not listed in ValueNames");
+        }
+        this.group = group;
         this.name = name;
         this.missing = missing;
         this.decoder = decoder;
@@ -56,14 +61,14 @@ public final class NamedValue<T> {
     }
 
     /** A value that its user decodes. It is empty before the first write. Use each instance for one call only, since buffers have a position. */
-    public static NamedValue<ByteBuffer> ofBytes(MetadataService metadata, String name) {
-        return new NamedValue<>(metadata, name, ByteBuffer.allocate(0), bytes -> bytes, ByteBuffer::duplicate);
+    public static <X extends Exception> NamedValue<ByteBuffer, X> ofBytes(SystemGroupCalls<X> group, String name) {
+        return new NamedValue<>(group, name, ByteBuffer.allocate(0), bytes -> bytes, ByteBuffer::duplicate);
     }
 
     /** A text in UTF-8. It is empty before the first write. */
-    public static NamedValue<String> ofText(MetadataService metadata, String name) {
+    public static <X extends Exception> NamedValue<String, X> ofText(SystemGroupCalls<X> group, String name) {
         return new NamedValue<>(
-                metadata,
+                group,
                 name,
                 "",
                 bytes -> StandardCharsets.UTF_8.decode(bytes).toString(),
@@ -71,13 +76,13 @@ public final class NamedValue<T> {
     }
 
     /** Asks the system group for the current value. */
-    public Stored<T> read() throws RequestException {
+    public Stored<T> read() throws X {
         try {
-            DocumentReply reply = metadata.query(new ClusterQuery.GetDocument(name));
+            DocumentReply reply = group.query(new ClusterQuery.GetDocument(name));
             Decoded<T> known = last;
             if (known == null || !known.bytes().equals(reply.value())) {
                 known = new Decoded<>(
-                        reply.value().duplicate(), decoder.apply(reply.value().duplicate()));
+                        reply.value().duplicate(), decoder.decode(reply.value().duplicate()));
                 last = known;
             }
             return new Stored<>(reply.revision(), known.value());
@@ -85,7 +90,7 @@ public final class NamedValue<T> {
             if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
                 return new Stored<>(0, missing);
             }
-            throw Refusals.toS3(e);
+            throw group.failure(e);
         }
     }
 
@@ -94,17 +99,17 @@ public final class NamedValue<T> {
      *
      * @throws RefusedException {@code STALE_EPOCH} if every attempt met a conflict, and {@code INVALID_ARGUMENT} if the value is too large
      */
-    public <E extends Exception> Stored<T> update(Change<T, E> change) throws E, RefusedException, RequestException {
+    public <E extends Exception> Stored<T> update(Change<T, E, X> change) throws E, RefusedException, X {
         return apply(change, false);
     }
 
     /** Like {@link #update}, but an unchanged value is written too, so the revision rises and concurrent changes are repeated. */
-    public <E extends Exception> Stored<T> rewrite(Change<T, E> change) throws E, RefusedException, RequestException {
+    public <E extends Exception> Stored<T> rewrite(Change<T, E, X> change) throws E, RefusedException, X {
         return apply(change, true);
     }
 
-    private <E extends Exception> Stored<T> apply(Change<T, E> change, boolean alwaysWrite)
-            throws E, RefusedException, RequestException {
+    private <E extends Exception> Stored<T> apply(Change<T, E, X> change, boolean alwaysWrite)
+            throws E, RefusedException, X {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Stored<T> current = read();
             T next = change.apply(current.value());
@@ -119,9 +124,9 @@ public final class NamedValue<T> {
     }
 
     /** Writes a value in place of this revision. Returns false if another revision is stored. */
-    public boolean replace(long revision, T value) throws RefusedException, RequestException {
+    public boolean replace(long revision, T value) throws RefusedException, X {
         try {
-            metadata.submit(new ClusterCommand.SetDocument(name, revision, encoder.apply(value)));
+            group.submit(new ClusterCommand.SetDocument(name, revision, encoder.apply(value)));
             return true;
         } catch (RefusedException e) {
             if (e.refusal() == Refusal.STALE_EPOCH) {

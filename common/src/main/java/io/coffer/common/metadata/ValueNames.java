@@ -1,0 +1,53 @@
+package io.coffer.common.metadata;
+
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * The names of all named values. A name that ends with a slash is a prefix, which an id follows. Each one has a row in {@code
+ * docs/internals/formats/documents.md}.
+ */
+public final class ValueNames {
+    private static final Set<String> ALL = new HashSet<>();
+
+    public static final String AUTHORITY = listed("authority");
+    public static final String DEFAULT_POLICY = listed("default-policy");
+    public static final String KEY_STORE = listed("key-store");
+    public static final String KEY_USERS = listed("key-users");
+    public static final String KEY_REWRAPS = listed("key-rewraps");
+    public static final String DOMAINS = listed("domains");
+    public static final String DOMAIN_CERTIFICATE = listed("domain-certificate/");
+    public static final String DELIVERY_PURGES = listed("delivery-purges");
+    public static final String HELD_ORPHANS = listed("held-orphans");
+    public static final String BACKUP_JOBS = listed("backup-jobs");
+    public static final String BACKUP_NOTES = listed("backup-notes");
+    public static final String BACKUP_MARKS = listed("backup-marks");
+    public static final String PROFILES = listed("profiles");
+    public static final String PROFILE = listed("profile/");
+    public static final String CLUSTER_SWITCHES = listed("cluster-switches");
+    public static final String TENANT_SWITCHES = listed("tenant-switches/");
+    public static final String ACCOUNT_SWITCHES = listed("account-switches/");
+    public static final String ACCOUNT_GUARDS = listed("account-guards/");
+    public static final String BUCKET_GUARDS = listed("bucket-guards/");
+    public static final String ACCOUNT_PUBLIC_ACCESS_BLOCK = listed("account-public-access-block/");
+    public static final String ACCOUNT_OPERATOR_BLOCK = listed("account-operator-block/");
+    public static final String ACCOUNT_OBJECT_OWNERSHIP = listed("account-object-ownership/");
+    public static final String ACCOUNT_SUSPENSION = listed("account-suspension/");
+
+    private ValueNames() {}
+
+    private static String listed(String name) {
+        ALL.add(name);
+        return name;
+    }
+
+    public static Set<String> all() {
+        return Set.copyOf(ALL);
+    }
+
+    /** Whether a name, or its prefix, is in this list. */
+    public static boolean isListed(String name) {
+        int slash = name.indexOf('/');
+        return ALL.contains(slash < 0 ? name : name.substring(0, slash + 1));
+    }
+}
