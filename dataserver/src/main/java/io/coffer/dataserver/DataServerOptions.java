@@ -2,7 +2,7 @@ package io.coffer.dataserver;
 
 import io.coffer.dataserver.background.MaintenanceRates;
 import io.coffer.dataserver.disk.DiskOptions;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 
 /**
  * How a data server uses its disks and memory.
@@ -15,5 +15,8 @@ public record DataServerOptions(
     private static final long DEFAULT_INDEX_MEMORY_BYTES = 64L << 20;
 
     public static final DataServerOptions DEFAULT = new DataServerOptions(
-            DiskOptions.DEFAULT, DEFAULT_INDEX_MEMORY_BYTES, Limits.DEFAULT_BUFFER_BYTES, MaintenanceRates.DEFAULT);
+            DiskOptions.DEFAULT,
+            DEFAULT_INDEX_MEMORY_BYTES,
+            DataserverLimits.DEFAULT_BUFFER_BYTES,
+            MaintenanceRates.DEFAULT);
 }

@@ -4,7 +4,7 @@ import io.coffer.common.concurrent.Threads;
 import io.coffer.dataserver.chunk.ChunkDisk;
 import io.coffer.dataserver.disk.DiskDirectory;
 import io.coffer.dataserver.disk.DiskRefusedException;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -39,7 +39,7 @@ final class DiskOpenings {
         private static final long serialVersionUID = 1;
 
         HangingException(String path) {
-            super("disk " + path + " has not answered for " + Limits.HUNG_DISK_FAILS_SECONDS + " seconds");
+            super("disk " + path + " has not answered for " + DataserverLimits.HUNG_DISK_FAILS_SECONDS + " seconds");
         }
     }
 
@@ -138,7 +138,7 @@ final class DiskOpenings {
 
         private void tick() {
             silentSeconds = answered.getAsBoolean() ? 0 : silentSeconds + 1;
-            if (silentSeconds >= Limits.HUNG_DISK_FAILS_SECONDS) {
+            if (silentSeconds >= DataserverLimits.HUNG_DISK_FAILS_SECONDS) {
                 giveUp(new HangingException(path));
             }
         }

@@ -98,7 +98,7 @@ final class LocalMetadataClient implements MetadataClient {
     }
 
     @Override
-    public boolean isOfOneProcess() {
+    public boolean isSingleNode() {
         return true;
     }
 

@@ -30,7 +30,7 @@ public interface MetadataClient {
     }
 
     /** Whether one process keeps all metadata, so that there is no other one that could do what it has no room for. */
-    default boolean isOfOneProcess() {
+    default boolean isSingleNode() {
         return false;
     }
 }

@@ -19,8 +19,8 @@ import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.disk.Region;
 import io.coffer.dataserver.format.ChunkEntry;
 import io.coffer.dataserver.format.ChunkKey;
+import io.coffer.dataserver.format.DataserverLimits;
 import io.coffer.dataserver.format.IndexCounters;
-import io.coffer.dataserver.format.Limits;
 import io.coffer.dataserver.format.Mark;
 import io.coffer.dataserver.format.RecordLayout;
 import io.coffer.dataserver.format.SegmentEntry;
@@ -54,7 +54,7 @@ public final class ChunkDisk implements AutoCloseable {
     private final ChunkMemory memory;
     private final SegmentUses uses = new SegmentUses();
     private final RecentEntries recent = new RecentEntries();
-    private final HotChunks hot = new HotChunks(Limits.MAX_HOT_BYTES);
+    private final HotChunks hot = new HotChunks(DataserverLimits.MAX_HOT_BYTES);
     private final BusyChunks busy = new BusyChunks();
     private final ChunkCounters counters = new ChunkCounters();
     private final Map<VolumeId, Long> epochs;
@@ -319,7 +319,7 @@ public final class ChunkDisk implements AutoCloseable {
 
     private void requireRoomForMore() throws ChunkException {
         disk.health().requireWritable();
-        if (busy.count() >= Limits.MAX_OPEN_WRITERS || indexWriter.isBehind()) {
+        if (busy.count() >= DataserverLimits.MAX_OPEN_WRITERS || indexWriter.isBehind()) {
             throw new ChunkException(ChunkError.OVERLOADED, "too much in flight on disk " + path());
         }
     }

@@ -8,7 +8,7 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.format.ChunkEntry;
 import io.coffer.dataserver.format.ChunkKey;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import io.coffer.dataserver.index.ChunkIndex;
 import io.coffer.dataserver.index.IndexException;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ final class ChunkListing {
         indexWriter.await(false);
         List<ChunkDescriptor> page = new ArrayList<>();
         try {
-            ExtentId next = index.chunksOf(volume, after, Limits.MAX_LIST_LOOKS, (key, entry) -> {
+            ExtentId next = index.chunksOf(volume, after, DataserverLimits.MAX_LIST_LOOKS, (key, entry) -> {
                 page.add(entry.descriptor(key, owner.id(), owner.epoch(key, entry)));
                 return page.size() < limit;
             });

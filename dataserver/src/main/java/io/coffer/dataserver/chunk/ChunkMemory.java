@@ -1,7 +1,7 @@
 package io.coffer.dataserver.chunk;
 
 import io.coffer.common.io.BufferPool;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import io.coffer.dataserver.format.RecordLayout;
 
 /**
@@ -26,7 +26,7 @@ public record ChunkMemory(BufferPool staging, BufferPool reading, BufferPool wri
     }
 
     public static ChunkMemory of(long bytes) {
-        return of(bytes, Limits.LONG_WRITE_BYTES);
+        return of(bytes, DataserverLimits.LONG_WRITE_BYTES);
     }
 
     /** @param longWriteBytes what is written of a long record at a time */
@@ -41,7 +41,7 @@ public record ChunkMemory(BufferPool staging, BufferPool reading, BufferPool wri
 
     /** Whether a chunk of this length is written past the page cache. */
     boolean isLong(long length) {
-        return length >= (long) Limits.MIN_LONG_WRITES * writing.bufferBytes();
+        return length >= (long) DataserverLimits.MIN_LONG_WRITES * writing.bufferBytes();
     }
 
     /** What exists of the buffers. */

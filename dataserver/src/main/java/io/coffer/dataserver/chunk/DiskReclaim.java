@@ -4,8 +4,8 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.cluster.Disk;
 import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.disk.Segment;
+import io.coffer.dataserver.format.DataserverLimits;
 import io.coffer.dataserver.format.DeadRecord;
-import io.coffer.dataserver.format.Limits;
 import io.coffer.dataserver.format.RecordPlace;
 import io.coffer.dataserver.format.SegmentHeader;
 import io.coffer.dataserver.index.ChunkIndex;
@@ -66,7 +66,7 @@ public final class DiskReclaim {
         try {
             index.dead(nextErase, record -> {
                 records.add(record);
-                return records.size() < Limits.ERASE_BATCH;
+                return records.size() < DataserverLimits.ERASE_BATCH;
             });
         } catch (IndexException e) {
             throw reads.indexFailed(e);

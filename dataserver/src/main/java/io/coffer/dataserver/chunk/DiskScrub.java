@@ -8,7 +8,7 @@ import io.coffer.dataserver.disk.SegmentDamagedException;
 import io.coffer.dataserver.disk.SegmentScanner;
 import io.coffer.dataserver.format.ChunkEntry;
 import io.coffer.dataserver.format.ChunkKey;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import io.coffer.dataserver.format.RecordContent;
 import io.coffer.dataserver.format.RecordPlace;
 import io.coffer.dataserver.format.SegmentHeader;
@@ -146,7 +146,7 @@ public final class DiskScrub {
             current.failures++;
             if (!(e instanceof SegmentDamagedException)) {
                 ChunkException failure = disk.health().readFailed(current.segment.id(), e);
-                if (current.failures < Limits.SCRUB_ATTEMPTS) {
+                if (current.failures < DataserverLimits.SCRUB_ATTEMPTS) {
                     throw failure; // it may pass
                 }
             }

@@ -6,7 +6,7 @@ import io.coffer.common.concurrent.Threads;
 import io.coffer.common.io.PendingCalls;
 import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.disk.Segment;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import io.coffer.dataserver.index.ChunkIndex;
 import io.coffer.dataserver.index.IndexException;
 import java.util.ArrayList;
@@ -109,7 +109,7 @@ final class IndexWriter implements AutoCloseable {
 
     /** Whether so much waits that nothing new should be begun. */
     boolean isBehind() {
-        return backlog() > Limits.MAX_WAITING_INDEX_CHANGES;
+        return backlog() > DataserverLimits.MAX_WAITING_INDEX_CHANGES;
     }
 
     /** Whether the durable index still names a record whose chunk was moved or repaired. */
@@ -163,8 +163,8 @@ final class IndexWriter implements AutoCloseable {
         try {
             changes = take();
             while (!changes.isEmpty()) {
-                for (int start = 0; start < changes.size(); start += Limits.MAX_INDEX_BATCH) {
-                    apply(changes.subList(start, Math.min(changes.size(), start + Limits.MAX_INDEX_BATCH)));
+                for (int start = 0; start < changes.size(); start += DataserverLimits.MAX_INDEX_BATCH) {
+                    apply(changes.subList(start, Math.min(changes.size(), start + DataserverLimits.MAX_INDEX_BATCH)));
                 }
                 changes = take();
             }
@@ -208,7 +208,8 @@ final class IndexWriter implements AutoCloseable {
         nextDead = update.nextDead();
         bytesSinceFlush += update.appendedBytes();
         changesSinceFlush += changes.size();
-        flush |= bytesSinceFlush > Limits.INDEX_FLUSH_BYTES || changesSinceFlush > Limits.INDEX_FLUSH_CHANGES;
+        flush |= bytesSinceFlush > DataserverLimits.INDEX_FLUSH_BYTES
+                || changesSinceFlush > DataserverLimits.INDEX_FLUSH_CHANGES;
         if (flush) {
             touchCompleted(update);
         }

@@ -11,8 +11,8 @@ import io.coffer.dataserver.disk.SegmentScanner;
 import io.coffer.dataserver.disk.SegmentUnreadableException;
 import io.coffer.dataserver.format.ChunkEntry;
 import io.coffer.dataserver.format.ChunkKey;
+import io.coffer.dataserver.format.DataserverLimits;
 import io.coffer.dataserver.format.IndexCounters;
-import io.coffer.dataserver.format.Limits;
 import io.coffer.dataserver.format.Mark;
 import io.coffer.dataserver.format.RecordContent;
 import io.coffer.dataserver.format.RecordHeader;
@@ -422,7 +422,7 @@ final class Recovery {
      */
     private void applyNowAndThen() throws IndexException {
         inUpdate++;
-        if (rebuild && inUpdate >= Limits.MAX_INDEX_BATCH) {
+        if (rebuild && inUpdate >= DataserverLimits.MAX_INDEX_BATCH) {
             index.apply(update.finishWithoutSegments());
             update = new IndexUpdate(index, disk, uses, update.nextDead());
             inUpdate = 0;

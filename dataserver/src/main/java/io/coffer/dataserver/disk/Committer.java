@@ -3,7 +3,7 @@ package io.coffer.dataserver.disk;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.concurrent.Threads;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import io.coffer.dataserver.format.Mark;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -162,8 +162,8 @@ final class Committer implements AutoCloseable {
     private void commitAll() {
         for (taken = take(); !taken.isEmpty(); taken = take()) {
             answered = 0;
-            for (int start = 0; start < taken.size(); start += Limits.MAX_COMMIT_GROUP) {
-                commit(taken.subList(start, Math.min(taken.size(), start + Limits.MAX_COMMIT_GROUP)));
+            for (int start = 0; start < taken.size(); start += DataserverLimits.MAX_COMMIT_GROUP) {
+                commit(taken.subList(start, Math.min(taken.size(), start + DataserverLimits.MAX_COMMIT_GROUP)));
             }
         }
     }

@@ -5,7 +5,7 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.io.NoSpaceException;
 import io.coffer.common.io.ReadOnlyException;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
@@ -76,13 +76,13 @@ public final class DiskHealth {
         return writeFailed(e);
     }
 
-    /** Takes note of a read in a segment that failed. See {@link Limits#MAX_UNREADABLE_SEGMENTS_IN_A_ROW}. */
+    /** Takes note of a read in a segment that failed. See {@link DataserverLimits#MAX_UNREADABLE_SEGMENTS_IN_A_ROW}. */
     public ChunkException readFailed(long segment, IOException e) {
         boolean everywhere;
         synchronized (unreadable) {
             unreadable.add(segment);
             anyUnreadable = true;
-            everywhere = unreadable.size() >= Limits.MAX_UNREADABLE_SEGMENTS_IN_A_ROW;
+            everywhere = unreadable.size() >= DataserverLimits.MAX_UNREADABLE_SEGMENTS_IN_A_ROW;
         }
         if (everywhere) {
             worsen(Condition.FAILED, "reads fail everywhere: " + e.getMessage());

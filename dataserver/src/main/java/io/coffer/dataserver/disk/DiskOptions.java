@@ -1,6 +1,6 @@
 package io.coffer.dataserver.disk;
 
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import io.coffer.dataserver.format.RecordLayout;
 import io.coffer.dataserver.format.SegmentHeader;
 
@@ -23,10 +23,10 @@ public record DiskOptions(
         int maxOpenFiles) {
     public static final DiskOptions DEFAULT = new DiskOptions(
             0,
-            Limits.DEFAULT_MARKS_SEGMENT_BYTES,
+            DataserverLimits.DEFAULT_MARKS_SEGMENT_BYTES,
             -1,
-            Limits.DEFAULT_MIN_HOLE_BYTES,
-            Limits.DEFAULT_MIN_HOLE_BYTES_WHEN_TIGHT);
+            DataserverLimits.DEFAULT_MIN_HOLE_BYTES,
+            DataserverLimits.DEFAULT_MIN_HOLE_BYTES_WHEN_TIGHT);
 
     /** Keeps as many files open as is usual. */
     public DiskOptions(
@@ -35,17 +35,23 @@ public record DiskOptions(
             long reserveBytes,
             long minHoleBytes,
             long minHoleBytesWhenTight) {
-        this(segmentBytes, marksSegmentBytes, reserveBytes, minHoleBytes, minHoleBytesWhenTight, Limits.MAX_OPEN_FILES);
+        this(
+                segmentBytes,
+                marksSegmentBytes,
+                reserveBytes,
+                minHoleBytes,
+                minHoleBytesWhenTight,
+                DataserverLimits.MAX_OPEN_FILES);
     }
 
     public DiskOptions {
-        requireSegmentSize("segment", segmentBytes == 0 ? Limits.DEFAULT_SEGMENT_BYTES : segmentBytes);
+        requireSegmentSize("segment", segmentBytes == 0 ? DataserverLimits.DEFAULT_SEGMENT_BYTES : segmentBytes);
         requireSegmentSize("marks segment", marksSegmentBytes);
     }
 
     private static void requireSegmentSize(String what, long bytes) {
-        if (bytes < Limits.MIN_SEGMENT_BYTES
-                || bytes > Limits.MAX_SEGMENT_BYTES
+        if (bytes < DataserverLimits.MIN_SEGMENT_BYTES
+                || bytes > DataserverLimits.MAX_SEGMENT_BYTES
                 || bytes % RecordLayout.ALIGNMENT != 0) {
             throw new IllegalArgumentException("a " + what + " can't have " + bytes + " bytes");
         }
@@ -55,8 +61,8 @@ public record DiskOptions(
         if (segmentBytes != 0) {
             return segmentBytes;
         }
-        long part = Long.highestOneBit(Math.max(1, diskBytes / Limits.SEGMENTS_PER_DISK));
-        return Math.clamp(part, Limits.MIN_AUTOMATIC_SEGMENT_BYTES, Limits.DEFAULT_SEGMENT_BYTES);
+        long part = Long.highestOneBit(Math.max(1, diskBytes / DataserverLimits.SEGMENTS_PER_DISK));
+        return Math.clamp(part, DataserverLimits.MIN_AUTOMATIC_SEGMENT_BYTES, DataserverLimits.DEFAULT_SEGMENT_BYTES);
     }
 
     /** The size of a segment that takes such a record. */
@@ -68,7 +74,9 @@ public record DiskOptions(
         if (reserveBytes >= 0) {
             return reserveBytes;
         }
-        long part = (long) (diskBytes * Limits.DEFAULT_RESERVE_PART);
-        return Math.min(Limits.MAX_RESERVE_BYTES, Math.max(part, Limits.RESERVE_SEGMENTS * segmentBytes(diskBytes)));
+        long part = (long) (diskBytes * DataserverLimits.DEFAULT_RESERVE_PART);
+        return Math.min(
+                DataserverLimits.MAX_RESERVE_BYTES,
+                Math.max(part, DataserverLimits.RESERVE_SEGMENTS * segmentBytes(diskBytes)));
     }
 }

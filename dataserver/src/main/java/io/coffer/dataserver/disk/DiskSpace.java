@@ -3,7 +3,7 @@ package io.coffer.dataserver.disk;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.io.FileSystem;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import java.io.IOException;
 
 /**
@@ -38,12 +38,12 @@ final class DiskSpace {
      * no other can use. Segments therefore shrink with the free space, or a small disk would be full of empty ones.
      */
     long segmentBytes(int openSegments) throws ChunkException {
-        if (openSegments <= Limits.FEW_OPEN_SEGMENTS) {
+        if (openSegments <= DataserverLimits.FEW_OPEN_SEGMENTS) {
             return segmentBytes;
         }
         long share = (sample().usableBytes() - reserveBytes) / openSegments;
-        long bytes = Math.max(Limits.MIN_SHARED_SEGMENT_BYTES, share / Limits.SEGMENTS_PER_SHARE);
-        return Math.min(segmentBytes, bytes - bytes % Limits.MIN_SHARED_SEGMENT_BYTES);
+        long bytes = Math.max(DataserverLimits.MIN_SHARED_SEGMENT_BYTES, share / DataserverLimits.SEGMENTS_PER_SHARE);
+        return Math.min(segmentBytes, bytes - bytes % DataserverLimits.MIN_SHARED_SEGMENT_BYTES);
     }
 
     long reserveBytes() {
@@ -57,7 +57,7 @@ final class DiskSpace {
     /** Whether so little is free that holes are worth their price. */
     boolean isTight() {
         FileSystem.Space now = last;
-        return now.usableBytes() - reserveBytes < now.totalBytes() * Limits.TIGHT_BELOW;
+        return now.usableBytes() - reserveBytes < now.totalBytes() * DataserverLimits.TIGHT_BELOW;
     }
 
     /** Refuses, and says that the disk is full, if so many more bytes would go into the reserve, or into half of it. */

@@ -3,7 +3,7 @@ package io.coffer.dataserver.disk;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.io.PendingCalls;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,12 +42,12 @@ public final class HangWatch {
 
     /** Whether a call of any kind hangs. */
     public boolean hangs() {
-        return ages.any() >= Limits.DISK_DEADLINE_SECONDS;
+        return ages.any() >= DataserverLimits.DISK_DEADLINE_SECONDS;
     }
 
     /** Whether it has hung for so long that its chunks should be rebuilt elsewhere. */
     boolean hasFailed() {
-        return ages.any() >= Limits.HUNG_DISK_FAILS_SECONDS;
+        return ages.any() >= DataserverLimits.HUNG_DISK_FAILS_SECONDS;
     }
 
     String reason() {
@@ -57,7 +57,7 @@ public final class HangWatch {
     /** Refuses a request that would wait behind a call that hangs. Reads go on while only writes hang, as they may be of the last copy. */
     public void requireAnswering(PendingCalls.Kind kind) throws ChunkException {
         PendingCalls.Ages now = ages;
-        if ((kind == PendingCalls.Kind.READ ? now.read() : now.any()) >= Limits.DISK_DEADLINE_SECONDS) {
+        if ((kind == PendingCalls.Kind.READ ? now.read() : now.any()) >= DataserverLimits.DISK_DEADLINE_SECONDS) {
             throw late();
         }
     }

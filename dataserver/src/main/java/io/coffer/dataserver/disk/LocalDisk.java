@@ -7,9 +7,9 @@ import io.coffer.common.io.NoSpaceException;
 import io.coffer.common.io.PendingCalls;
 import io.coffer.common.io.StorageFile;
 import io.coffer.common.io.WatchedFileSystem;
+import io.coffer.dataserver.format.DataserverLimits;
 import io.coffer.dataserver.format.DeadRecord;
 import io.coffer.dataserver.format.DiskIdentity;
-import io.coffer.dataserver.format.Limits;
 import io.coffer.dataserver.format.Mark;
 import io.coffer.dataserver.format.RecordLayout;
 import io.coffer.dataserver.format.SegmentEntry;
@@ -340,7 +340,7 @@ public final class LocalDisk implements AutoCloseable {
         health.hangWatch().calls().run(PendingCalls.Kind.READ, this::giveUpIfRemoved);
         space.check(table.freeCount() > 0);
         if (space.isTight()) {
-            long share = Limits.SEGMENTS_PER_SHARE * space.segmentBytes(openSegments.count());
+            long share = DataserverLimits.SEGMENTS_PER_SHARE * space.segmentBytes(openSegments.count());
             openSegments.closeIf(segment -> segment.size() - segment.tail() > share && canBeTrimmed(segment));
         }
     }

@@ -2,7 +2,7 @@ package io.coffer.dataserver.disk;
 
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.concurrent.Threads;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -22,8 +22,8 @@ final class LongWrites implements AutoCloseable {
 
     LongWrites(String name, Threads threads) {
         pool = new ThreadPoolExecutor(
-                Limits.LONG_WRITE_THREADS,
-                Limits.LONG_WRITE_THREADS,
+                DataserverLimits.LONG_WRITE_THREADS,
+                DataserverLimits.LONG_WRITE_THREADS,
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),

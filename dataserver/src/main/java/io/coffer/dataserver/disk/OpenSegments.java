@@ -1,7 +1,7 @@
 package io.coffer.dataserver.disk;
 
 import io.coffer.common.chunk.ChunkException;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Map;
@@ -20,7 +20,7 @@ final class OpenSegments {
     private final AtomicLong clock = new AtomicLong();
 
     OpenSegments(SegmentTable table, DiskHealth health) {
-        this(table, health, Limits.MAX_OPEN_SEGMENTS);
+        this(table, health, DataserverLimits.MAX_OPEN_SEGMENTS);
     }
 
     OpenSegments(SegmentTable table, DiskHealth health, int maxOpen) {

@@ -4,9 +4,9 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.StorageFile;
+import io.coffer.dataserver.format.DataserverLimits;
 import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.dataserver.format.FormatException;
-import io.coffer.dataserver.format.Limits;
 import io.coffer.dataserver.format.SegmentHeader;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
@@ -168,7 +168,7 @@ final class SegmentFiles {
             try (StorageFile file = open(id, OpenMode.READ)) {
                 return header(file, id);
             } catch (SegmentUnreadableException e) {
-                if (attempt == Limits.HEADER_READ_ATTEMPTS) {
+                if (attempt == DataserverLimits.HEADER_READ_ATTEMPTS) {
                     throw e;
                 }
             }

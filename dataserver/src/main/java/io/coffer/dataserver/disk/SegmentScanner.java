@@ -2,8 +2,8 @@ package io.coffer.dataserver.disk;
 
 import io.coffer.common.checksum.BlockChecksums;
 import io.coffer.dataserver.format.BlockTable;
+import io.coffer.dataserver.format.DataserverLimits;
 import io.coffer.dataserver.format.FormatException;
-import io.coffer.dataserver.format.Limits;
 import io.coffer.dataserver.format.RecordHeader;
 import io.coffer.dataserver.format.RecordLayout;
 import io.coffer.dataserver.format.SegmentHeader;
@@ -54,7 +54,7 @@ public final class SegmentScanner {
     }
 
     public static ByteBuffer newBuffer() {
-        return ByteBuffer.allocateDirect(Limits.SCAN_BUFFER_BYTES);
+        return ByteBuffer.allocateDirect(DataserverLimits.SCAN_BUFFER_BYTES);
     }
 
     /** The next record, or null at the end. */
@@ -112,7 +112,7 @@ public final class SegmentScanner {
 
     /** Reads on from the position, past pages that can't be read, if they aren't too many. Returns whether there was anything left. */
     private boolean fill() throws IOException {
-        while (position < end && unreadableInARow <= Limits.MAX_UNREADABLE_PAGES_IN_A_ROW) {
+        while (position < end && unreadableInARow <= DataserverLimits.MAX_UNREADABLE_PAGES_IN_A_ROW) {
             int wanted = (int) Math.min(buffer.capacity(), end - position);
             IOException failure = read(wanted);
             if (failure != null && wanted > RecordLayout.ALIGNMENT) {

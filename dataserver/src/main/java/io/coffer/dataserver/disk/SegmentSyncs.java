@@ -3,7 +3,7 @@ package io.coffer.dataserver.disk;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.concurrent.Threads;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,8 +31,8 @@ final class SegmentSyncs implements AutoCloseable {
     SegmentSyncs(String name, DiskHealth health, Threads threads) {
         this.health = health;
         pool = new ThreadPoolExecutor(
-                Limits.SYNC_THREADS,
-                Limits.SYNC_THREADS,
+                DataserverLimits.SYNC_THREADS,
+                DataserverLimits.SYNC_THREADS,
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),

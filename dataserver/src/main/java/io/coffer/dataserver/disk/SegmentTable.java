@@ -6,7 +6,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.NoSpaceException;
 import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.StorageFile;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import io.coffer.dataserver.format.SegmentEntry;
 import io.coffer.dataserver.format.SegmentHeader;
 import java.io.FileNotFoundException;
@@ -329,7 +329,7 @@ final class SegmentTable {
         ArrayDeque<Segment> pool = pool(segment.kind());
         boolean keep;
         synchronized (pool) {
-            keep = pool.size() < (data ? Limits.MAX_FREE_SEGMENTS : Limits.MAX_FREE_MARKS_SEGMENTS);
+            keep = pool.size() < (data ? DataserverLimits.MAX_FREE_SEGMENTS : DataserverLimits.MAX_FREE_MARKS_SEGMENTS);
         }
         long usual = data ? space.segmentBytes() : marksBytes;
         try {

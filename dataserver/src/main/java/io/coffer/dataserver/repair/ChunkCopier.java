@@ -15,7 +15,7 @@ import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.BuffersExhaustedException;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.dataserver.chunk.OwnChunks;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -221,7 +221,7 @@ final class ChunkCopier {
             } finally {
                 pooled.forEach(PooledBuffer::close);
             }
-            writer.commit(checksums.result()).get(Limits.HUNG_DISK_FAILS_SECONDS, TimeUnit.SECONDS);
+            writer.commit(checksums.result()).get(DataserverLimits.HUNG_DISK_FAILS_SECONDS, TimeUnit.SECONDS);
             return new Outcome(Result.COPIED, chunk.length(), false);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof ChunkException known

@@ -165,7 +165,7 @@ public final class ChunkServer implements AutoCloseable {
             channel.pipeline()
                     .addLast(
                             new FlushConsolidationHandler(FLUSHES_TOGETHER, true),
-                            ReadWhileAnswersLeave.INSTANCE,
+                            AnswerBackpressure.INSTANCE,
                             FrameEncoder.INSTANCE,
                             new FrameDecoder(FrameType.Sender.CLIENT, connection));
             long check = service.options().silence().toMillis() / CHECKS_PER_SILENCE;

@@ -8,7 +8,7 @@ import io.coffer.common.io.BuffersExhaustedException;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.trace.Work;
 import io.coffer.dataserver.disk.HangWatch;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /** A call from this process that one of a disk's threads makes, while the caller waits for it with a deadline. */
 final class DiskCall<T> implements DiskQueue.Task {
-    private static final Duration DEADLINE = Duration.ofSeconds(Limits.DISK_DEADLINE_SECONDS);
+    private static final Duration DEADLINE = Duration.ofSeconds(DataserverLimits.DISK_DEADLINE_SECONDS);
 
     private final DiskQueue queue;
     private final HangWatch watch;

@@ -16,7 +16,7 @@ import io.coffer.common.io.fault.FaultRule;
 import io.coffer.common.io.fault.FaultyFileSystem;
 import io.coffer.common.suite.Suite;
 import io.coffer.dataserver.disk.DiskOptions;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import io.coffer.dataserver.format.SegmentHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -160,7 +160,7 @@ final class ChunkStoreFaultTest {
     @Test
     void aReadErrorIsReportedForRepairAndOnlyErrorsEverywhereGiveTheDiskUp() throws Exception {
         int length = 600_000; // more than half a segment
-        for (int i = 0; i < Limits.MAX_UNREADABLE_SEGMENTS_IN_A_ROW; i++) {
+        for (int i = 0; i < DataserverLimits.MAX_UNREADABLE_SEGMENTS_IN_A_ROW; i++) {
             store.put(store.address(i), OpenStore.bytes(i, length));
         }
         FaultRule rule = failing(Operation.READ, new Fault.InputOutputError());
@@ -169,7 +169,7 @@ final class ChunkStoreFaultTest {
         }
         assertThat(store.damaged).containsOnly(store.address(0));
         assertThat(state()).isEqualTo(Disk.State.HEALTHY);
-        for (int i = 1; i < Limits.MAX_UNREADABLE_SEGMENTS_IN_A_ROW; i++) {
+        for (int i = 1; i < DataserverLimits.MAX_UNREADABLE_SEGMENTS_IN_A_ROW; i++) {
             int number = i;
             assertThat(state()).isEqualTo(Disk.State.HEALTHY);
             refuses(ChunkError.DISK_FAILED, () -> store.get(store.address(number), length));

@@ -13,7 +13,7 @@ import io.coffer.common.io.OpenMode;
 import io.coffer.common.io.StorageFile;
 import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.dataserver.format.ChunkKey;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import io.coffer.dataserver.format.SegmentHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -230,7 +230,7 @@ final class LostSegmentsTest {
 
     @Test
     void aDiskThatHasLostAllItsFilesGoesOn() throws Exception {
-        for (int volume = 1; volume <= 2 * Limits.MAX_UNREADABLE_SEGMENTS_IN_A_ROW; volume++) {
+        for (int volume = 1; volume <= 2 * DataserverLimits.MAX_UNREADABLE_SEGMENTS_IN_A_ROW; volume++) {
             store.put(store.address(100 + volume, new VolumeId(100 + volume), 1), OpenStore.bytes(volume, 10));
         }
         put(0, 1);

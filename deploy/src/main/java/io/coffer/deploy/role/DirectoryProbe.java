@@ -3,7 +3,7 @@ package io.coffer.deploy.role;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.io.DirectoryNames;
 import io.coffer.common.io.RealFileSystem;
-import io.coffer.dataserver.format.Limits;
+import io.coffer.dataserver.format.DataserverLimits;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
@@ -46,7 +46,7 @@ public final class DirectoryProbe {
             LOG.error(
                     "going on without {}: its disk has not answered for {} seconds",
                     probe.path,
-                    Limits.HUNG_DISK_FAILS_SECONDS);
+                    DataserverLimits.HUNG_DISK_FAILS_SECONDS);
         }
         return hanging;
     }
@@ -55,7 +55,7 @@ public final class DirectoryProbe {
     private static List<DirectoryProbe> unanswered(List<DirectoryProbe> probes) throws InterruptedException {
         int ticks = 0;
         for (DirectoryProbe probe : probes) {
-            while (ticks < Limits.HUNG_DISK_FAILS_SECONDS && !probe.thread.join(TICK)) {
+            while (ticks < DataserverLimits.HUNG_DISK_FAILS_SECONDS && !probe.thread.join(TICK)) {
                 ticks++;
             }
         }

@@ -5,7 +5,7 @@ import java.time.Duration;
 /** The bounds of background work: what one step may do, and how soon the next one comes. */
 final class Limits {
     /** The age from which on the rules refuse to commit an extent. */
-    static final Duration COMMIT_LIMIT = io.coffer.metaserver.state.Limits.COMMIT_LIMIT;
+    static final Duration COMMIT_LIMIT = io.coffer.metaserver.state.StateLimits.COMMIT_LIMIT;
 
     /** How long a step waits for one answer of a group. */
     static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
@@ -116,7 +116,7 @@ final class Limits {
     static final int PURGED_PER_STEP = 100;
 
     /** Purges that a group tells of at once, those under way first. */
-    static final int MAX_PURGES = io.coffer.metaserver.state.Limits.MAX_PURGES;
+    static final int MAX_PURGES = io.coffer.metaserver.state.StateLimits.MAX_PURGES;
 
     /** How often a purge is noted and logged while it goes on. */
     static final Duration PURGE_NOTED_EVERY = Duration.ofSeconds(10);

@@ -60,7 +60,7 @@ final class CheckpointCopy {
         for (String file : files) {
             requireGoingOn();
             Path source = real(from, name + "/" + file);
-            if (to.space().usableBytes() - Files.size(source) < Limits.SPARE_BYTES) {
+            if (to.space().usableBytes() - Files.size(source) < ConsensusLimits.SPARE_BYTES) {
                 throw new NoSpaceException("there is no room for a checkpoint");
             }
             take(source, real(to, unfinished + "/" + file), older);

@@ -60,7 +60,7 @@ final class CheckpointFiles {
                     if (!wanted.getAsBoolean()) {
                         throw new InterruptedIOException("the member isn't to be sent anything any more");
                     }
-                    int size = (int) Math.min(Limits.SENT_BYTES, length - offset);
+                    int size = (int) Math.min(ConsensusLimits.SENT_BYTES, length - offset);
                     byte[] data = CheckpointOffers.read(source, offset, size);
                     FileChunkProto part = FileChunkProto.newBuilder()
                             .setFilename(CheckpointOffers.nameOf(file))
@@ -73,7 +73,8 @@ final class CheckpointFiles {
                     ClientCalls.blockingUnaryCall(
                             member,
                             METHOD,
-                            CallOptions.DEFAULT.withDeadlineAfter(Limits.PART.toMillis(), TimeUnit.MILLISECONDS),
+                            CallOptions.DEFAULT.withDeadlineAfter(
+                                    ConsensusLimits.PART.toMillis(), TimeUnit.MILLISECONDS),
                             about(offer, part));
                     offset += size;
                 } while (offset < length);

@@ -148,7 +148,7 @@ final class CheckpointInbox {
         }
         awaitedBytes = 0;
         long usable = group.space().usableBytes() - awaitedByOthers.getAsLong();
-        if (usable - bytes < Limits.SPARE_BYTES) {
+        if (usable - bytes < ConsensusLimits.SPARE_BYTES) {
             throw new NoSpaceException("a checkpoint takes %d bytes, %d are free".formatted(bytes, usable));
         }
         awaitedBytes = bytes;
@@ -213,7 +213,7 @@ final class CheckpointInbox {
 
     /** Deletes what a leader left that went away in the middle. */
     void clearAbandoned() throws IOException {
-        if (!transfer.isEmpty() && System.nanoTime() - lastPartNanos > Limits.SILENT_SENDER.toNanos()) {
+        if (!transfer.isEmpty() && System.nanoTime() - lastPartNanos > ConsensusLimits.SILENT_SENDER.toNanos()) {
             clear();
         }
     }

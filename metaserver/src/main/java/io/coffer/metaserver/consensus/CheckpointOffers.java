@@ -93,7 +93,8 @@ final class CheckpointOffers {
                 .build();
         ManagedChannel channel = connect(member.getAddress());
         try {
-            CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(Limits.OFFER.toMillis(), TimeUnit.MILLISECONDS);
+            CallOptions options =
+                    CallOptions.DEFAULT.withDeadlineAfter(ConsensusLimits.OFFER.toMillis(), TimeUnit.MILLISECONDS);
             Set<String> missing = new HashSet<>();
             for (FileChunkProto file : ClientCalls.blockingUnaryCall(channel, METHOD, options, offer)
                     .getFileChunksList()) {

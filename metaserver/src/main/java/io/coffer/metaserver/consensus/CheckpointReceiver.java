@@ -64,7 +64,7 @@ final class CheckpointReceiver implements ServerInterceptor {
         /** Waits while something else has the lock: turning a message away would end its transfer. False if that takes too long. */
         boolean lock() {
             try {
-                return lock.tryLock(Limits.TURN.toMillis(), TimeUnit.MILLISECONDS);
+                return lock.tryLock(ConsensusLimits.TURN.toMillis(), TimeUnit.MILLISECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return false;

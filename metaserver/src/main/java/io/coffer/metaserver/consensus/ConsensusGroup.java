@@ -347,17 +347,20 @@ public final class ConsensusGroup implements Proposer {
         }
         try {
             if (taken) {
-                announceCheckpoint().get(Limits.PURGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                announceCheckpoint().get(ConsensusLimits.PURGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             }
             long unneeded = Math.min(machine.purgeable(), machine.checkpointIndex() - kept);
             try (var _ = new HeldSegments(machine.logDirectory(), unneeded)) {
-                division.getRaftLog().purge(unneeded).get(Limits.PURGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                division.getRaftLog()
+                        .purge(unneeded)
+                        .get(ConsensusLimits.PURGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             }
         } catch (java.util.concurrent.ExecutionException | TimeoutException e) {
             throw new IOException("the log of group " + group.value() + " was not purged", e);
         }
         copies.checkpointTaken();
-        machine.pruneCheckpoints(alone ? Limits.CHECKPOINTS_ALONE : Limits.CHECKPOINTS_WITH_FOLLOWERS);
+        machine.pruneCheckpoints(
+                alone ? ConsensusLimits.CHECKPOINTS_ALONE : ConsensusLimits.CHECKPOINTS_WITH_FOLLOWERS);
     }
 
     /** Makes a copy of the state in a new directory, with at least what was acknowledged before the call. The group goes on meanwhile. */
@@ -367,7 +370,7 @@ public final class ConsensusGroup implements Proposer {
 
     private CompletableFuture<RaftClientReply> announceCheckpoint() throws IOException {
         return server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(
-                client, self, raftGroup, CallId.getAndIncrement(), Limits.PURGE_TIMEOUT.toMillis(), 1));
+                client, self, raftGroup, CallId.getAndIncrement(), ConsensusLimits.PURGE_TIMEOUT.toMillis(), 1));
     }
 
     /** How it is, as seen from here. */
@@ -414,10 +417,10 @@ public final class ConsensusGroup implements Proposer {
         }
         logWatch.tick();
         int stalled = logWatch.stalledSeconds();
-        if (stalled == Limits.HUNG_LOG_SECONDS) {
+        if (stalled == ConsensusLimits.HUNG_LOG_SECONDS) {
             LOG.error("group {}: the disk of its log has not answered for {} seconds", group.value(), stalled);
         }
-        if (!alone && stalled >= Limits.STALLED_LEADER_SECONDS && leads()) {
+        if (!alone && stalled >= ConsensusLimits.STALLED_LEADER_SECONDS && leads()) {
             handOver(LogWatch.TICK).exceptionally(why -> {
                 LOG.debug("group {} was not handed over", group.value(), why);
                 return null;
@@ -452,7 +455,7 @@ public final class ConsensusGroup implements Proposer {
         for (Peer peer : members) {
             if (leads() && !peer.node().equals(Peer.nodeOf(self))) {
                 Long matched = followers.get(peer.node());
-                if (matched == null || matched + Limits.CLOSE_BEHIND_ENTRIES < last) {
+                if (matched == null || matched + ConsensusLimits.CLOSE_BEHIND_ENTRIES < last) {
                     lagging.add(peer.node());
                 }
             }
@@ -470,7 +473,7 @@ public final class ConsensusGroup implements Proposer {
         if (matched != null && matched.length == known.size()) {
             for (int i = 0; i < matched.length; i++) {
                 ServerRpcProto follower = known.get(i);
-                if (follower.getLastRpcElapsedTimeMs() < Limits.SILENT_FOLLOWER.toMillis()) {
+                if (follower.getLastRpcElapsedTimeMs() < ConsensusLimits.SILENT_FOLLOWER.toMillis()) {
                     followers.put(NodeId.parse(follower.getId().getId().toStringUtf8()), matched[i]);
                 }
             }
@@ -535,11 +538,11 @@ public final class ConsensusGroup implements Proposer {
 
     /** Ends the group on this server, the others go on. */
     void stop() throws InterruptedException {
-        long deadline = System.nanoTime() + Limits.CLOSING_ITSELF.toNanos();
+        long deadline = System.nanoTime() + ConsensusLimits.CLOSING_ITSELF.toNanos();
         while (machine.closesItself()
                 && !division.getInfo().getLifeCycleState().isClosingOrClosed()
                 && System.nanoTime() < deadline) {
-            Thread.sleep(Limits.CLOSING_CHECKS);
+            Thread.sleep(ConsensusLimits.CLOSING_CHECKS);
         }
         division.close();
     }

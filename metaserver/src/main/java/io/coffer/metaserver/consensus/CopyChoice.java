@@ -127,7 +127,7 @@ public record CopyChoice(List<FileSystem> complete, List<FileSystem> following, 
         for (Map.Entry<GroupId, LogPosition> group : otherEnds.entrySet()) {
             LogPosition own = ends.getOrDefault(group.getKey(), LogPosition.NONE);
             LogPosition other = group.getValue();
-            if (own.index() + Limits.UNACKNOWLEDGED_ENTRIES <= other.index()) {
+            if (own.index() + ConsensusLimits.UNACKNOWLEDGED_ENTRIES <= other.index()) {
                 return false; // it lacks acknowledged entries, or stems from before a restore
             }
             ahead |= own.term() == other.term() ? own.index() > other.index() : own.term() > other.term();

@@ -61,7 +61,7 @@ final class CopyDirectory {
         FutureTask<Void> writing = writing(record, known);
         start(writing);
         try {
-            writing.get(Limits.COPY_PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            writing.get(ConsensusLimits.COPY_PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             Throwable why = cause == null ? e : cause;

@@ -59,7 +59,7 @@ final class CopyResumption {
             found.close();
             throw new IOException("its log and its checkpoint don't fit together");
         }
-        if (found.next() + Limits.UNACKNOWLEDGED_ENTRIES <= last) {
+        if (found.next() + ConsensusLimits.UNACKNOWLEDGED_ENTRIES <= last) {
             // A release that knows of no copies has used the live directory.
             found.close();
             throw new IOException("it lacks " + (last + 1 - found.next()) + " entries of the log");

@@ -66,7 +66,7 @@ final class CopyScrub {
 
     /** Polls are counted instead of time, so that a pause of the whole process does not count. */
     private static long pollsFor(long bytes) {
-        return Limits.COPY_PATIENCE
+        return ConsensusLimits.COPY_PATIENCE
                 .plusSeconds(bytes / SLOWEST_BYTES_PER_SECOND)
                 .dividedBy(POLL);
     }

@@ -224,7 +224,7 @@ public final class CopySet implements Closeable {
     private void awaitEverything(CopyDirectory member) {
         long since = System.nanoTime();
         while (lacksSomething(member)) {
-            if (System.nanoTime() - since > Limits.COPY_PATIENCE.toNanos()) {
+            if (System.nanoTime() - since > ConsensusLimits.COPY_PATIENCE.toNanos()) {
                 synchronized (this) {
                     drop(member, new IOException("it doesn't catch up"));
                 }

@@ -46,7 +46,7 @@ final class DifferenceAlarm {
             return;
         }
         long now = System.nanoTime();
-        if (found.isPresent() && (known.isEmpty() || now - toldNanos > Limits.DIFFERENCE_REPEATS.toNanos())) {
+        if (found.isPresent() && (known.isEmpty() || now - toldNanos > ConsensusLimits.DIFFERENCE_REPEATS.toNanos())) {
             toldNanos = now;
             LOG.error(
                     "group {}: what entries {} to {} have changed on this server, {}, differs from what they have changed on {}:"

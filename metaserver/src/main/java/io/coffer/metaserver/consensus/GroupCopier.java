@@ -32,7 +32,7 @@ final class GroupCopier implements Retention.Member {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCopier.class);
 
     /** Entries that are stored with one sync; about as many as the group has under way. */
-    private static final int BATCH = Limits.PENDING_ENTRIES;
+    private static final int BATCH = ConsensusLimits.PENDING_ENTRIES;
 
     private static final Duration RETRY = Duration.ofSeconds(2);
 
@@ -175,7 +175,7 @@ final class GroupCopier implements Retention.Member {
             if (closing) {
                 throw hasEnded();
             }
-            if (System.nanoTime() - since > Limits.COPY_LAG.toNanos()) {
+            if (System.nanoTime() - since > ConsensusLimits.COPY_LAG.toNanos()) {
                 owner.failed(this, new IOException("its disk doesn't answer"));
                 since = System.nanoTime();
             }
@@ -212,7 +212,7 @@ final class GroupCopier implements Retention.Member {
 
     /** Whether a call to its disk is overdue while it is not waited for, or during a scrub. */
     boolean hangs() {
-        return scrub.hangs() || (has != NOTHING_NEEDED && silence().compareTo(Limits.COPY_PATIENCE) > 0);
+        return scrub.hangs() || (has != NOTHING_NEEDED && silence().compareTo(ConsensusLimits.COPY_PATIENCE) > 0);
     }
 
     CopyScrub scrub() {
@@ -289,7 +289,7 @@ final class GroupCopier implements Retention.Member {
             if (unused != null && thread.getState() == Thread.State.NEW) {
                 unused.close();
             }
-            return (!thread.isAlive() || thread.join(Limits.COPY_PATIENCE)) && copiesNoCheckpoint();
+            return (!thread.isAlive() || thread.join(ConsensusLimits.COPY_PATIENCE)) && copiesNoCheckpoint();
         } catch (IOException e) {
             return true;
         } catch (InterruptedException e) {
@@ -300,7 +300,7 @@ final class GroupCopier implements Retention.Member {
 
     /** Whoever uses the directory next takes checkpoints of its own there. */
     private boolean copiesNoCheckpoint() throws InterruptedException {
-        boolean ended = copyingCheckpoint.tryLock(Limits.COPY_PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        boolean ended = copyingCheckpoint.tryLock(ConsensusLimits.COPY_PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         if (ended) {
             copyingCheckpoint.unlock();
         }

@@ -483,7 +483,7 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
 
     private boolean hasRoomToKeep() throws IOException {
         FileSystem.Space space = directory.space();
-        return space.usableBytes() >= space.totalBytes() / Limits.SPARE_PART;
+        return space.usableBytes() >= space.totalBytes() / ConsensusLimits.SPARE_PART;
     }
 
     /** What is kept for the other members while this one leads. */

@@ -164,7 +164,7 @@ final class LogTail {
             }
         }
         long end = position + length + CHECKSUM_BYTES;
-        if (length == 0 || length > Limits.ENTRY_BYTES || end > content.length) {
+        if (length == 0 || length > ConsensusLimits.ENTRY_BYTES || end > content.length) {
             return -1;
         }
         int body = (int) end - CHECKSUM_BYTES;
@@ -209,7 +209,7 @@ final class LogTail {
         try {
             long length = varint(record);
             long end = record.position() + length;
-            if (length > Limits.ENTRY_BYTES || end + CHECKSUM_BYTES <= written) {
+            if (length > ConsensusLimits.ENTRY_BYTES || end + CHECKSUM_BYTES <= written) {
                 return false;
             }
             long field;

@@ -83,7 +83,7 @@ final class MemberAppender extends GrpcLogAppender implements Retention.Member {
             return null;
         }
         offer = null;
-        nextOfferNanos = System.nanoTime() + Limits.OFFER_PAUSE.toNanos();
+        nextOfferNanos = System.nanoTime() + ConsensusLimits.OFFER_PAUSE.toNanos();
         try {
             CheckpointOffers.Accepted accepted = asked.join();
             transfer = accepted.transfer();

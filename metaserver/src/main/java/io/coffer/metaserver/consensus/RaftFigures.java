@@ -28,6 +28,6 @@ public record RaftFigures(
 
     /** Whether the disk of the log here has stopped answering. */
     public boolean hangs() {
-        return stalledSeconds >= Limits.HUNG_LOG_SECONDS;
+        return stalledSeconds >= ConsensusLimits.HUNG_LOG_SECONDS;
     }
 }

@@ -307,10 +307,11 @@ public final class RaftNode implements Closeable {
     private void handOverDamaged(GroupId group) {
         group(group)
                 .filter(ConsensusGroup::leads)
-                .ifPresent(member -> member.handOver(Limits.DAMAGED_HAND_OVER).exceptionally(why -> {
-                    LOG.info("group {} was not handed over: {}", group.value(), why.getMessage());
-                    return null;
-                }));
+                .ifPresent(member -> member.handOver(ConsensusLimits.DAMAGED_HAND_OVER)
+                        .exceptionally(why -> {
+                            LOG.info("group {} was not handed over: {}", group.value(), why.getMessage());
+                            return null;
+                        }));
     }
 
     /** Ends this node's member of a group and deletes its directory. */
@@ -440,7 +441,7 @@ public final class RaftNode implements Closeable {
 
     private void reopenWhenThereIsRoom(ConsensusGroup stopped, GroupSpec spec) throws InterruptedException {
         boolean settled = false;
-        while (!settled && !closing.await(Limits.ROOM_CHECKS.toMillis(), TimeUnit.MILLISECONDS)) {
+        while (!settled && !closing.await(ConsensusLimits.ROOM_CHECKS.toMillis(), TimeUnit.MILLISECONDS)) {
             Reopening known = reopening;
             settled = known != null && known.room().getAsBoolean() && reopen(stopped, spec, known.opened());
         }
@@ -505,7 +506,7 @@ public final class RaftNode implements Closeable {
     }
 
     private boolean hangsAlone() {
-        return groups().stream().anyMatch(group -> group.stalledSeconds() >= Limits.ABANDONED_LOG_SECONDS)
+        return groups().stream().anyMatch(group -> group.stalledSeconds() >= ConsensusLimits.ABANDONED_LOG_SECONDS)
                 && groups().stream().allMatch(ConsensusGroup::copiesAnswer);
     }
 

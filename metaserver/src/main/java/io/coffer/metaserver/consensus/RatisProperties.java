@@ -38,7 +38,7 @@ final class RatisProperties {
         bounds(properties);
         RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
         RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, settings.leaseReads());
-        RaftServerConfigKeys.Read.setTimeout(properties, duration(Limits.READ_TIMEOUT));
+        RaftServerConfigKeys.Read.setTimeout(properties, duration(ConsensusLimits.READ_TIMEOUT));
         // A group grows from its founder to three; each change is asked for one by one, and new members catch up first.
         RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(properties, true);
         RaftConfigKeys.Rpc.setType(properties, alone ? new LocalRpcType() : new PeerRpcType());
@@ -77,32 +77,35 @@ final class RatisProperties {
         RaftServerConfigKeys.Log.setCorruptionPolicy(properties, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(settings.segmentBytes()));
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(settings.preallocatedBytes()));
-        RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, Limits.CACHED_SEGMENTS);
+        RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, ConsensusLimits.CACHED_SEGMENTS);
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf(settings.segmentBytes()));
-        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(Limits.ENTRY_BYTES));
+        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(
+                properties, SizeInBytes.valueOf(ConsensusLimits.ENTRY_BYTES));
         RaftServerConfigKeys.Log.setWriteBufferSize(
-                properties, SizeInBytes.valueOf(Limits.ENTRY_BYTES + Limits.ENTRY_OVERHEAD_BYTES));
+                properties, SizeInBytes.valueOf(ConsensusLimits.ENTRY_BYTES + ConsensusLimits.ENTRY_OVERHEAD_BYTES));
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
         // Checkpoints are triggered by bytes and commands, which Ratis doesn't count.
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setRetentionFileNum(
-                properties, alone ? Limits.CHECKPOINTS_ALONE : Limits.CHECKPOINTS_WITH_FOLLOWERS);
+                properties, alone ? ConsensusLimits.CHECKPOINTS_ALONE : ConsensusLimits.CHECKPOINTS_WITH_FOLLOWERS);
     }
 
     /** How a member is brought up that the log alone doesn't. */
     private static void checkpoints(RaftProperties properties) {
-        RaftServerConfigKeys.setStagingTimeout(properties, duration(Limits.PART));
-        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf(Limits.PART_BYTES));
+        RaftServerConfigKeys.setStagingTimeout(properties, duration(ConsensusLimits.PART));
+        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(
+                properties, SizeInBytes.valueOf(ConsensusLimits.PART_BYTES));
         // Ratis multiplies this by the number of parts that are under way.
         int underWay = GrpcConfigKeys.Server.installSnapshotRequestElementLimit(properties);
-        GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(properties, duration(Limits.PART.dividedBy(underWay)));
+        GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(
+                properties, duration(ConsensusLimits.PART.dividedBy(underWay)));
     }
 
     private static void bounds(RaftProperties properties) {
-        RaftServerConfigKeys.Write.setElementLimit(properties, Limits.PENDING_ENTRIES);
-        RaftServerConfigKeys.Write.setByteLimit(properties, SizeInBytes.valueOf(Limits.PENDING_BYTES));
-        RaftServerConfigKeys.Log.setQueueElementLimit(properties, Limits.PENDING_ENTRIES);
-        RaftServerConfigKeys.Log.setQueueByteLimit(properties, SizeInBytes.valueOf(Limits.PENDING_BYTES));
+        RaftServerConfigKeys.Write.setElementLimit(properties, ConsensusLimits.PENDING_ENTRIES);
+        RaftServerConfigKeys.Write.setByteLimit(properties, SizeInBytes.valueOf(ConsensusLimits.PENDING_BYTES));
+        RaftServerConfigKeys.Log.setQueueElementLimit(properties, ConsensusLimits.PENDING_ENTRIES);
+        RaftServerConfigKeys.Log.setQueueByteLimit(properties, SizeInBytes.valueOf(ConsensusLimits.PENDING_BYTES));
     }
 
     static TimeDuration duration(Duration duration) {

@@ -10,7 +10,7 @@ import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.common.metadata.upload.UploadQuery;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.BucketQueries;
 import io.coffer.metaserver.state.encryption.SealQueries;
 import io.coffer.metaserver.state.listing.Listings;
@@ -32,7 +32,7 @@ public final class BucketGroupQueries implements GroupQueries {
     private final long steppedOver;
 
     public BucketGroupQueries() {
-        this(Limits.STEPPED_OVER);
+        this(StateLimits.STEPPED_OVER);
     }
 
     /** @param steppedOver deleted rows, after which a listing stops if its asker knows how to go on */

@@ -3,7 +3,7 @@ package io.coffer.metaserver.rpc;
 import com.google.protobuf.ByteString;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Reply;
-import io.coffer.common.metadata.remote.Gatherer;
+import io.coffer.common.metadata.remote.MessageBatcher;
 import io.coffer.common.metadata.remote.MetadataGrpcLimits;
 import io.coffer.common.metadata.wire.RpcCodec;
 import io.coffer.common.trace.Span;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class ExchangeSession implements StreamObserver<Calls> {
     private final MetadataRpc rpc;
     private final MetadataCalls calls;
-    private final Gatherer<Sent, Answers> answers;
+    private final MessageBatcher<Sent, Answers> answers;
     private final Consumer<ExchangeSession> onEnd;
 
     /** Calls that aren't answered, and one for as long as more may come. */
@@ -38,7 +38,7 @@ final class ExchangeSession implements StreamObserver<Calls> {
 
     private volatile boolean closing;
 
-    private record Sent(CallAnswer content, Runnable answered) implements Gatherer.Item {
+    private record Sent(CallAnswer content, Runnable answered) implements MessageBatcher.Item {
         @Override
         public void left() {
             answered.run();
@@ -53,7 +53,7 @@ final class ExchangeSession implements StreamObserver<Calls> {
             Consumer<ExchangeSession> onEnd) {
         this.rpc = rpc;
         this.calls = calls;
-        this.answers = new Gatherer<>(out, this::message);
+        this.answers = new MessageBatcher<>(out, this::message);
         this.onEnd = onEnd;
         out.setOnCancelHandler(this::cancelled);
         out.setOnCloseHandler(() -> onEnd.accept(this));
@@ -77,7 +77,7 @@ final class ExchangeSession implements StreamObserver<Calls> {
         answers.together(() -> {
             int tried = 0;
             for (Call call : all) {
-                if (tried++ >= Limits.CALLS_AT_ONCE || !performAtOnce(call)) {
+                if (tried++ >= RpcLimits.CALLS_AT_ONCE || !performAtOnce(call)) {
                     rest.add(call);
                 }
             }

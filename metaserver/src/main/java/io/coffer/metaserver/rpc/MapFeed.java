@@ -30,7 +30,7 @@ public final class MapFeed implements MapListener, Closeable {
     private boolean closed;
 
     public MapFeed() {
-        this(Limits.KEPT_CHANGES, Limits.KEPT_CHANGE_BYTES);
+        this(RpcLimits.KEPT_CHANGES, RpcLimits.KEPT_CHANGE_BYTES);
     }
 
     MapFeed(int maxChanges, long maxBytes) {

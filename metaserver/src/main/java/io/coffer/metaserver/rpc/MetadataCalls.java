@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class MetadataCalls {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataCalls.class);
 
-    private final Admission admission = new Admission(Limits.CALLS, Limits.CALL_BYTES);
+    private final Admission admission = new Admission(RpcLimits.CALLS, RpcLimits.CALL_BYTES);
 
     /** Where the answer goes. Told one thing, once. */
     interface Caller {

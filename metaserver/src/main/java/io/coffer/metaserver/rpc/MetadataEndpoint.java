@@ -55,8 +55,8 @@ public final class MetadataEndpoint implements Closeable {
                     }
                 })
                 .maxInboundMessageSize(MetadataGrpcLimits.REQUEST_BYTES + MetadataGrpcLimits.ENVELOPE_BYTES)
-                .handshakeTimeout(Limits.HANDSHAKE.toMillis(), TimeUnit.MILLISECONDS)
-                .maxConnectionIdle(Limits.IDLE.toMillis(), TimeUnit.MILLISECONDS)
+                .handshakeTimeout(RpcLimits.HANDSHAKE.toMillis(), TimeUnit.MILLISECONDS)
+                .maxConnectionIdle(RpcLimits.IDLE.toMillis(), TimeUnit.MILLISECONDS)
                 .build();
         try {
             server.start();
@@ -76,7 +76,7 @@ public final class MetadataEndpoint implements Closeable {
     public void close() {
         server.shutdown();
         try {
-            if (!server.awaitTermination(Limits.GRACE.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!server.awaitTermination(RpcLimits.GRACE.toMillis(), TimeUnit.MILLISECONDS)) {
                 server.shutdownNow();
             }
         } catch (InterruptedException e) {

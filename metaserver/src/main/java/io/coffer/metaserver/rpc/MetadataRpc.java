@@ -163,7 +163,7 @@ public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements 
 
     @Override
     public void watchMap(WatchMapRequest message, StreamObserver<MapUpdate> out) {
-        if (watches.incrementAndGet() > Limits.WATCHES) {
+        if (watches.incrementAndGet() > RpcLimits.WATCHES) {
             watches.decrementAndGet();
             out.onError(Status.ABORTED
                     .withDescription("too many watch the map here")

@@ -38,7 +38,7 @@ public final class RemoteGroupHost implements GroupHost {
 
     @Override
     public Status status() throws MetadataUnavailableException {
-        StatusReply reply = call(Limits.PEER_CALL, stub -> stub.status(StatusRequest.getDefaultInstance()));
+        StatusReply reply = call(RpcLimits.PEER_CALL, stub -> stub.status(StatusRequest.getDefaultInstance()));
         return new Status(
                 reply.getGroupsList().stream().map(RemoteGroupHost::decode).toList(), reply.getTight());
     }
@@ -59,13 +59,13 @@ public final class RemoteGroupHost implements GroupHost {
     public void host(GroupId group, boolean found) throws MetadataUnavailableException {
         HostRequest request =
                 HostRequest.newBuilder().setGroup(group.value()).setFound(found).build();
-        call(Limits.PEER_CALL, stub -> stub.host(request));
+        call(RpcLimits.PEER_CALL, stub -> stub.host(request));
     }
 
     @Override
     public void drop(GroupId group) throws MetadataUnavailableException {
         DropRequest request = DropRequest.newBuilder().setGroup(group.value()).build();
-        call(Limits.MEMBERS_CHANGE, stub -> stub.drop(request));
+        call(RpcLimits.MEMBERS_CHANGE, stub -> stub.drop(request));
     }
 
     @Override
@@ -74,7 +74,7 @@ public final class RemoteGroupHost implements GroupHost {
                 .setGroup(group.value())
                 .addAllMembers(members.stream().map(GroupsRpc::encode).toList())
                 .build();
-        call(Limits.MEMBERS_CHANGE, stub -> stub.setMembers(request));
+        call(RpcLimits.MEMBERS_CHANGE, stub -> stub.setMembers(request));
     }
 
     @Override
@@ -83,7 +83,7 @@ public final class RemoteGroupHost implements GroupHost {
                 .setGroup(group.value())
                 .setTo(IdCodec.encode(to.value()))
                 .build();
-        call(Limits.PEER_CALL, stub -> stub.transfer(request));
+        call(RpcLimits.PEER_CALL, stub -> stub.transfer(request));
     }
 
     private <A> A call(Duration atMost, Function<GroupsGrpc.GroupsBlockingStub, A> call)

@@ -82,7 +82,7 @@ final class WatchSession implements Runnable {
             if (group.isEmpty()) {
                 return true;
             }
-            MapFeed.Next next = feed.after(sent, Limits.STILL_THERE);
+            MapFeed.Next next = feed.after(sent, RpcLimits.STILL_THERE);
             if (next instanceof MapFeed.Next.End) {
                 return true;
             }
@@ -134,7 +134,7 @@ final class WatchSession implements Runnable {
     }
 
     private boolean awaitReady() throws InterruptedException {
-        long left = Limits.WATCHER_PATIENCE.toNanos();
+        long left = RpcLimits.WATCHER_PATIENCE.toNanos();
         lock.lockInterruptibly();
         try {
             while (!out.isReady() && !out.isCancelled()) {

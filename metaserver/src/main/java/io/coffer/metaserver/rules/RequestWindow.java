@@ -4,8 +4,8 @@ import io.coffer.common.id.RequestId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.metaserver.command.Outcome;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Tables;
 import io.coffer.metaserver.store.Transaction;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * birth: those older than the window are refused, and so their rows can go, a range at a time.
  */
 public final class RequestWindow {
-    private static final long WINDOW_MILLIS = Limits.REQUEST_WINDOW.toMillis();
-    private static final long PERIOD_MILLIS = Limits.REQUEST_EXPIRY_PERIOD.toMillis();
+    private static final long WINDOW_MILLIS = StateLimits.REQUEST_WINDOW.toMillis();
+    private static final long PERIOD_MILLIS = StateLimits.REQUEST_EXPIRY_PERIOD.toMillis();
 
     private RequestWindow() {}
 

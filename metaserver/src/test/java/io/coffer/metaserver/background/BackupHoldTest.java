@@ -45,7 +45,7 @@ final class BackupHoldTest {
     private static final GroupId ONE = new GroupId(1);
 
     private static final Volume VOLUME = volume(1, FIRST);
-    private static final Duration GRACE = io.coffer.metaserver.state.Limits.RETIRE_GRACE;
+    private static final Duration GRACE = io.coffer.metaserver.state.StateLimits.RETIRE_GRACE;
     private static final int LENGTH = 100;
 
     private final ManualTime time = new ManualTime(1_800_000_000_000L);

@@ -338,7 +338,8 @@ final class ReclaimSim {
                                 coding.standIn(), coded.extent(), coded.volume().id()));
                 Upload before = committed.replace(coding.standIn(), coded);
                 if (before != null && !before.equals(coded)) {
-                    replaced.put(before, time.millis() + io.coffer.metaserver.state.Limits.RETIRE_GRACE.toMillis());
+                    replaced.put(
+                            before, time.millis() + io.coffer.metaserver.state.StateLimits.RETIRE_GRACE.toMillis());
                 }
             } catch (RefusedException e) {
                 assertThat(e.refusal()).isIn(Refusal.SOURCE_CHANGED, Refusal.EXTENT_TOO_OLD, Refusal.NO_SUCH_VOLUME);

@@ -153,7 +153,7 @@ final class CheckpointInboxTest {
     void aCheckpointThatTheDiskHasNoRoomForIsRefusedBeforeItComes() throws IOException {
         FileSystem disk = RealFileSystem.at(group);
         CheckpointInbox full =
-                inbox(RealFileSystem.at(group).keeping(disk.space().usableBytes() - Limits.SPARE_BYTES));
+                inbox(RealFileSystem.at(group).keeping(disk.space().usableBytes() - ConsensusLimits.SPARE_BYTES));
         SnapshotChunkProto offer = offer("offered-1", 700, file("a", "first")).toBuilder()
                 .setFileChunks(0, file("a", "first").toBuilder().setTotalSize(1L << 40))
                 .build();

@@ -96,7 +96,7 @@ final class CheckpointOffersTest {
     /** It keeps in memory what it sends, for minutes. */
     @Test
     void ratisGetsOnlyTheSmallestFileToSend() throws IOException {
-        SnapshotInfo checkpoint = checkpoint(3 * Limits.SENT_BYTES + 1, 7, Limits.SENT_BYTES, 0, 100);
+        SnapshotInfo checkpoint = checkpoint(3 * ConsensusLimits.SENT_BYTES + 1, 7, ConsensusLimits.SENT_BYTES, 0, 100);
         CheckpointOffers.Accepted accepted = offers.offer(GROUP, member, checkpoint, TextState.CHECK, () -> true);
         assertThat(accepted.missing().getFiles()).hasSize(1);
         assertThat(accepted.missing().getFiles().getFirst().getFileSize()).isZero();
@@ -109,7 +109,7 @@ final class CheckpointOffersTest {
 
     @Test
     void aTransferThatBrokeOffGoesOnWithTheNextFile() throws IOException {
-        SnapshotInfo checkpoint = checkpoint(2 * Limits.SENT_BYTES, Limits.SENT_BYTES, 100);
+        SnapshotInfo checkpoint = checkpoint(2 * ConsensusLimits.SENT_BYTES, ConsensusLimits.SENT_BYTES, 100);
         AtomicInteger parts = new AtomicInteger();
         assertThatThrownBy(() ->
                         offers.offer(GROUP, member, checkpoint, TextState.CHECK, () -> parts.incrementAndGet() <= 2))
@@ -139,7 +139,7 @@ final class CheckpointOffersTest {
 
     @Test
     void anOfferWaitsWhileItsGroupIsBeingOpened() throws Exception {
-        SnapshotInfo checkpoint = checkpoint(Limits.SENT_BYTES, 100);
+        SnapshotInfo checkpoint = checkpoint(ConsensusLimits.SENT_BYTES, 100);
         CompletableFuture<CheckpointOffers.Accepted> offered = new CompletableFuture<>();
         receiver.whileClosed(GROUP, () -> {
             offer(checkpoint, () -> true, offered);
@@ -151,7 +151,7 @@ final class CheckpointOffersTest {
 
     @Test
     void aPartWaitsWhileTheMemberIsBusy() throws Exception {
-        SnapshotInfo checkpoint = checkpoint(Limits.SENT_BYTES, 100);
+        SnapshotInfo checkpoint = checkpoint(ConsensusLimits.SENT_BYTES, 100);
         CompletableFuture<Void> partComes = new CompletableFuture<>();
         CompletableFuture<Void> busy = new CompletableFuture<>();
         CompletableFuture<CheckpointOffers.Accepted> offered = new CompletableFuture<>();

@@ -241,7 +241,7 @@ final class RaftNodeTest {
             assertThatThrownBy(() -> propose(group, "b", "two").get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
                     .hasCauseInstanceOf(MetadataUnavailableException.class);
             await().atMost(PATIENCE).until(() -> group.failure().isPresent());
-            await().during(Limits.ROOM_CHECKS.plusSeconds(1)).until(opened::isEmpty);
+            await().during(ConsensusLimits.ROOM_CHECKS.plusSeconds(1)).until(opened::isEmpty);
             // Whoever looks meanwhile is answered.
             assertThat(group.figures().members()).isOne();
             assertThat(group.status().nodes()).containsExactly(SELF);

@@ -14,7 +14,7 @@ import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.command.Outcome;
 import io.coffer.metaserver.query.MapListener;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.AppliedIndex;
 import io.coffer.metaserver.store.StoreResources;
 import java.nio.file.Path;
@@ -99,7 +99,7 @@ class GroupMachineTest {
     void aRequestFromBeforeTheWindowIsRefused() throws RefusedException {
         RequestId request = group.request();
         group.tell(request, put("a", "1"));
-        group.pass(Limits.REQUEST_WINDOW.toMillis());
+        group.pass(StateLimits.REQUEST_WINDOW.toMillis());
         assertThat(group.tell(request, put("a", "1"))).isInstanceOf(PutReply.class);
         group.pass(1);
         assertRefused(Refusal.REQUEST_TOO_OLD, request, WriteCondition.NONE);

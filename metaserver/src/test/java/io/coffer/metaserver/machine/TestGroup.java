@@ -44,7 +44,7 @@ import io.coffer.metaserver.query.MapListener;
 import io.coffer.metaserver.query.SystemGroupQueries;
 import io.coffer.metaserver.rules.BucketGroupRules;
 import io.coffer.metaserver.rules.SystemGroupRules;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.content.ReclaimRows;
 import io.coffer.metaserver.state.content.StandInQueue;
 import io.coffer.metaserver.store.CrashImage;
@@ -403,13 +403,14 @@ public final class TestGroup implements AutoCloseable {
 
     /** Lets the grace pass and releases everything. */
     public void releaseAll() throws RefusedException {
-        pass(Limits.RETIRE_GRACE.toMillis() + CLOCK_LEAD_MILLIS);
-        while (tell(new ReclaimCommand.ReleaseParts(Limits.MAX_RELEASED)).more()) {}
+        pass(StateLimits.RETIRE_GRACE.toMillis() + CLOCK_LEAD_MILLIS);
+        while (tell(new ReclaimCommand.ReleaseParts(StateLimits.MAX_RELEASED)).more()) {}
     }
 
     /** Extents whose chunks can be deleted. */
     public List<ExtentSlice> due() throws RefusedException {
-        return ask(new ReclaimQuery.DueExtents(nowMillis, Limits.MAX_EXTENTS)).extents();
+        return ask(new ReclaimQuery.DueExtents(nowMillis, StateLimits.MAX_EXTENTS))
+                .extents();
     }
 
     public UsageReply usage() throws RefusedException {

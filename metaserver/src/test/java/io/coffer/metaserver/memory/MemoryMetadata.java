@@ -83,7 +83,7 @@ public final class MemoryMetadata implements MetadataClient, AutoCloseable {
     }
 
     @Override
-    public boolean isOfOneProcess() {
+    public boolean isSingleNode() {
         return ofOneProcess;
     }
 

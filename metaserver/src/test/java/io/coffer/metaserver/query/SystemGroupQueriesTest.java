@@ -38,7 +38,7 @@ import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -206,7 +206,7 @@ class SystemGroupQueriesTest {
         assertThat(group.ask(new ListBuckets(ANN, "", "", "", 3)).truncated()).isFalse();
         assertThat(group.ask(new ListBuckets(ANN, "", "", "r", 2)).truncated()).isFalse();
         assertThat(names(ANN, "", "", "", 2)).containsExactly("alpha", "beta");
-        for (int limit : new int[] {-1, Limits.MAX_BUCKETS_PAGE + 1}) {
+        for (int limit : new int[] {-1, StateLimits.MAX_BUCKETS_PAGE + 1}) {
             assertRefused(Refusal.INVALID_ARGUMENT, group, new ListBuckets(ANN, "", "", "", limit));
         }
     }
@@ -265,7 +265,7 @@ class SystemGroupQueriesTest {
     /** Those that ended stay until their buckets go: they mustn't hide the others from whoever carries purges out. */
     @Test
     void purgesUnderWayComeBeforeThoseThatEnded() throws RefusedException {
-        for (int i = 0; i < Limits.MAX_PURGES; i++) {
+        for (int i = 0; i < StateLimits.MAX_PURGES; i++) {
             BucketId ended = active("ended-" + i);
             group.tell(new BucketCommand.BeginPurge(ended));
             group.tell(new BucketCommand.NotePurge(ended, 0, 0, 1, true));
@@ -273,7 +273,7 @@ class SystemGroupQueriesTest {
         BucketId open = active("open");
         group.tell(new BucketCommand.BeginPurge(open));
         List<Purge> purges = group.ask(new BucketQuery.ListPurges()).purges();
-        assertThat(purges).hasSize(Limits.MAX_PURGES);
+        assertThat(purges).hasSize(StateLimits.MAX_PURGES);
         assertThat(purges.getFirst().bucket().id()).isEqualTo(open);
         assertThat(purges.getFirst().ended()).isFalse();
     }

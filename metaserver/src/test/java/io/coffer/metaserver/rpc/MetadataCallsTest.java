@@ -63,7 +63,7 @@ final class MetadataCallsTest {
     void smallQueriesAreBoundedByTheirNumber() {
         MessageLite small =
                 query(QueryMessages.Query.newBuilder().setGetUsage(QueryMessages.GetUsage.getDefaultInstance()));
-        assertThat(performUntilOverloaded(small, new CompletableFuture<>())).isEqualTo(Limits.CALLS);
+        assertThat(performUntilOverloaded(small, new CompletableFuture<>())).isEqualTo(RpcLimits.CALLS);
     }
 
     @Test
@@ -72,7 +72,7 @@ final class MetadataCallsTest {
                 query(QueryMessages.Query.newBuilder().setGetDocument(QueryMessages.GetDocument.getDefaultInstance()));
         CompletableFuture<Reply> large =
                 CompletableFuture.completedFuture(new DocumentReply("large", 1, ByteBuffer.allocate(ANSWER_BYTES)));
-        int most = (int) (Limits.CALL_BYTES / ANSWER_BYTES);
+        int most = (int) (RpcLimits.CALL_BYTES / ANSWER_BYTES);
         assertThat(performUntilOverloaded(document, large)).isBetween(most - 1, most + 1);
         leaving.forEach(Runnable::run);
         leaving.clear();

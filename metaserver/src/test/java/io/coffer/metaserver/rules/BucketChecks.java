@@ -22,8 +22,8 @@ import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.rules.ModelBucket.Piece;
 import io.coffer.metaserver.rules.ModelBucket.Version;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.RowInvariants;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Snapshot;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -130,13 +130,14 @@ final class BucketChecks {
                     .isEqualTo(ModelBucket.normalized(model.forwarded(version.content())));
         } catch (RefusedException e) {
             assertThat(e.refusal()).isEqualTo(Refusal.NO_SUCH_KEY);
-            assertThat(group.nowMillis() - version.atMillis()).isGreaterThanOrEqualTo(Limits.RETIRE_GRACE.toMillis());
+            assertThat(group.nowMillis() - version.atMillis())
+                    .isGreaterThanOrEqualTo(StateLimits.RETIRE_GRACE.toMillis());
         }
     }
 
     /** Lets the grace pass and everything that was removed go. */
     void releaseEverything() throws RefusedException {
-        group.pass(Limits.RETIRE_GRACE.toMillis() + 1);
+        group.pass(StateLimits.RETIRE_GRACE.toMillis() + 1);
         boolean more = true;
         while (more) {
             more = group.tell(new ReclaimCommand.ReleaseParts(100)).more();

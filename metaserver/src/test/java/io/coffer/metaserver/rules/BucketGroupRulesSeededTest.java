@@ -40,7 +40,7 @@ import io.coffer.metaserver.command.CommandBatch;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.rules.ModelBucket.Piece;
 import io.coffer.metaserver.rules.ModelBucket.Version;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ class BucketGroupRulesSeededTest {
     private static final int CHECK_EVERY = 60;
     private static final String[] KEYS = {"a", "a/b", "a/c", "b", "b\u0000", "\ud83d\ude00", "\uffee", "c/d/e"};
     private static final WriteCondition IF_NONE = new WriteCondition(List.of(), List.of("*"));
-    private static final long PART = Limits.MIN_PART_BYTES;
+    private static final long PART = StateLimits.MIN_PART_BYTES;
 
     @TempDir(factory = MemoryTempDirFactory.class)
     Path directory;
@@ -499,7 +499,7 @@ class BucketGroupRulesSeededTest {
     private void maintain() throws RefusedException {
         switch (random.nextInt(12)) {
             case 0 -> group.restart();
-            case 1, 2 -> group.pass(Limits.RETIRE_GRACE.toMillis() / 2);
+            case 1, 2 -> group.pass(StateLimits.RETIRE_GRACE.toMillis() / 2);
             case 3, 4, 5, 6, 7 -> tell(new ReclaimCommand.ReleaseParts(1 + random.nextInt(5)), null);
             default -> {
                 List<ExtentId> due = checks.due();

@@ -53,7 +53,7 @@ import io.coffer.common.metadata.wire.RandomRecords;
 import io.coffer.common.suite.Seeds;
 import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -173,7 +173,7 @@ class LockedVersionsSeededTest {
     private void lockAnother() throws RefusedException {
         group.tell(settings(Versioning.ENABLED, true));
         String key = key();
-        ExtentSlice plain = group.extent(Limits.MIN_PART_BYTES).withSeal(seal(SEALED_WITH));
+        ExtentSlice plain = group.extent(StateLimits.MIN_PART_BYTES).withSeal(seal(SEALED_WITH));
         ExtentSlice extent = random.nextBoolean() ? plain : plain.asStandInFor(TestGroup.CODED_KIND);
         VersionLock lock = lock();
         VersionSelector version = switch (random.nextInt(4)) {
@@ -309,7 +309,7 @@ class LockedVersionsSeededTest {
                 UploadCommand.CreateUpload.class,
                 () -> new UploadCommand.CreateUpload(
                         PARTITION, key(), upload(), OWNER, OWNER, ObjectAttributes.EMPTY, null, null));
-        all.put(UploadCommand.PutPart.class, () -> part(key(), upload(), group.extent(Limits.MIN_PART_BYTES)));
+        all.put(UploadCommand.PutPart.class, () -> part(key(), upload(), group.extent(StateLimits.MIN_PART_BYTES)));
         all.put(UploadCommand.CompleteUpload.class, () -> complete(key(), upload()));
         all.put(UploadCommand.AbortUpload.class, () -> {
             UploadId upload = upload();
@@ -326,7 +326,7 @@ class LockedVersionsSeededTest {
                 () -> new ReclaimCommand.ForgetExtents(
                         locked.stream().map(kept -> kept.extent().extent()).toList()));
         all.put(ReclaimCommand.FenceVolumes.class, () -> new ReclaimCommand.FenceVolumes(List.of(new VolumeId(99))));
-        all.put(ReclaimCommand.ReleaseParts.class, () -> new ReclaimCommand.ReleaseParts(Limits.MAX_RELEASED));
+        all.put(ReclaimCommand.ReleaseParts.class, () -> new ReclaimCommand.ReleaseParts(StateLimits.MAX_RELEASED));
         all.put(
                 RaiseGroupVersion.class,
                 () -> new RaiseGroupVersion(random.nextInt(KnownVersions.FIRST, KnownVersions.OWN.newest() + 1)));
@@ -406,7 +406,7 @@ class LockedVersionsSeededTest {
                 new Payload.Extents(List.of(extent)),
                 WriteCondition.NONE,
                 versioning(),
-                random.nextBoolean() ? -1 : Limits.MIN_PART_BYTES);
+                random.nextBoolean() ? -1 : StateLimits.MIN_PART_BYTES);
     }
 
     private ObjectCommand.ComposeObject anyCompose() {

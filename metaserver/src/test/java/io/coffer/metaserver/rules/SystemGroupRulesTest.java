@@ -37,7 +37,7 @@ import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -258,7 +258,7 @@ class SystemGroupRulesTest {
     @Test
     void anAccountHasABoundedNumberOfBuckets() throws RefusedException {
         createAccounts();
-        for (int i = 0; i < Limits.MAX_BUCKETS_PER_ACCOUNT; i++) {
+        for (int i = 0; i < StateLimits.MAX_BUCKETS_PER_ACCOUNT; i++) {
             group.tell(bucket("b" + i, ANN));
         }
         assertThat(refusal(bucket("one-more", ANN))).isEqualTo(Refusal.TOO_MANY_BUCKETS);

@@ -16,7 +16,7 @@ import io.coffer.common.trace.Work;
  * @param span of the call here; whoever made this ends it
  */
 record CallTag(String request, ByteString trace, Span span) {
-    static CallTag of(String call, Peer peer, ChunkAddress chunk, long bytes) {
+    static CallTag of(String call, DataserverAddress peer, ChunkAddress chunk, long bytes) {
         String request = Work.current().request();
         if (!Tracing.isOn()) {
             return new CallTag(request, ByteString.EMPTY, Span.NONE);

@@ -24,15 +24,15 @@ import org.slf4j.LoggerFactory;
 final class LocalReads implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalReads.class);
 
-    private final Peer peer;
-    private final OpenFiles files = new OpenFiles(Limits.MAX_LOCAL_FILES, Limits.IDLE_LOCAL_FILE);
+    private final DataserverAddress peer;
+    private final OpenFiles files = new OpenFiles(ChunkClientLimits.MAX_LOCAL_FILES, ChunkClientLimits.IDLE_LOCAL_FILE);
     private final LongAdder bytes = new LongAdder();
 
     /** Where chunks were when they were last read, the one that was read longest ago first; guarded by itself. */
     private final Map<ChunkAddress, LocatedChunk> places = new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<ChunkAddress, LocatedChunk> eldest) {
-            return size() > Limits.MAX_LOCAL_PLACES;
+            return size() > ChunkClientLimits.MAX_LOCAL_PLACES;
         }
     };
 
@@ -43,7 +43,7 @@ final class LocalReads implements AutoCloseable {
         LocatedChunk locate(ChunkAddress chunk) throws ChunkException;
     }
 
-    LocalReads(Peer peer) {
+    LocalReads(DataserverAddress peer) {
         this.peer = peer;
     }
 
@@ -137,7 +137,7 @@ final class LocalReads implements AutoCloseable {
         } catch (IOException e) {
             LOG.info(
                     "chunks of node {} come over the network: {} can't be opened here: {}", peer, path, e.getMessage());
-            triedAgainNanos = System.nanoTime() + Limits.LOCAL_RETRY.toNanos();
+            triedAgainNanos = System.nanoTime() + ChunkClientLimits.LOCAL_RETRY.toNanos();
             return null;
         }
     }

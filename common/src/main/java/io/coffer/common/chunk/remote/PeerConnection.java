@@ -43,12 +43,12 @@ final class PeerConnection implements FrameReceiver {
     private final CompletableFuture<PeerConnection> welcomed = new CompletableFuture<>();
     private final Map<Integer, ClientStream> streams = new ConcurrentHashMap<>();
     private final AtomicInteger lastId = new AtomicInteger();
-    private final Semaphore outbound = new Semaphore(Limits.MAX_OUTBOUND_BYTES, true);
+    private final Semaphore outbound = new Semaphore(ChunkClientLimits.MAX_OUTBOUND_BYTES, true);
 
     /** What follows up to the volatile ones belongs to the event loop. */
     private @Nullable ClientStream receiving;
 
-    private Hearing hearing = new Hearing(System.nanoTime());
+    private SilenceDetector hearing = new SilenceDetector(System.nanoTime());
     private @Nullable Future<?> ticking;
 
     private volatile int window;
@@ -71,8 +71,8 @@ final class PeerConnection implements FrameReceiver {
 
     /** The connection (with its TLS) stands. On the event loop. */
     void begin(ChunkClient client) {
-        hearing = new Hearing(System.nanoTime());
-        long tick = Limits.TICK.toMillis();
+        hearing = new SilenceDetector(System.nanoTime());
+        long tick = ChunkClientLimits.TICK.toMillis();
         ticking = channel.eventLoop().scheduleAtFixedRate(this::tick, tick, tick, TimeUnit.MILLISECONDS);
         send(
                 OutboundFrame.of(
@@ -162,7 +162,7 @@ final class PeerConnection implements FrameReceiver {
         }
         OutboundFrame frame = OutboundFrame.of(ChunkTransport.ALLOCATOR, FrameType.DATA, stream.id(), null, body.get());
         channel.write(frame).addListener(done -> outbound.release(bytes));
-        if (bytes >= Limits.FLUSH_BYTES) {
+        if (bytes >= ChunkClientLimits.FLUSH_BYTES) {
             channel.flush();
         }
     }
@@ -178,7 +178,7 @@ final class PeerConnection implements FrameReceiver {
         long now = System.nanoTime();
         if (hearing.isSilent(now)) {
             silent = true;
-            closed("nothing was heard for " + Limits.SILENCE.toMillis() + " ms");
+            closed("nothing was heard for " + ChunkClientLimits.SILENCE.toMillis() + " ms");
             channel.close();
             return;
         }

@@ -39,7 +39,7 @@ final class PeerLink {
     private static final int FLUSHES_TOGETHER = 64;
 
     private final ChunkClient client;
-    private final Peer peer;
+    private final DataserverAddress peer;
     private final ReentrantLock lock = new ReentrantLock();
 
     private volatile @Nullable PeerConnection current;
@@ -52,7 +52,7 @@ final class PeerLink {
     private String lastFailure = "";
     private boolean closed;
 
-    PeerLink(ChunkClient client, Peer peer) {
+    PeerLink(ChunkClient client, DataserverAddress peer) {
         this.client = client;
         this.peer = peer;
     }
@@ -80,7 +80,7 @@ final class PeerLink {
             lock.unlock();
         }
         try {
-            return awaited.get(2 * Limits.CONNECT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return awaited.get(2 * ChunkClientLimits.CONNECT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             throw unreachable(String.valueOf(cause == null ? e.getMessage() : cause.getMessage()));
@@ -129,7 +129,8 @@ final class PeerLink {
             LOG.warn("node {} can't be reached: {}", peer, why);
         }
         long backoff = Math.min(
-                Limits.MAX_BACKOFF.toNanos(), Limits.FIRST_BACKOFF.toNanos() << Math.min(failures, MAX_DOUBLINGS));
+                ChunkClientLimits.MAX_BACKOFF.toNanos(),
+                ChunkClientLimits.FIRST_BACKOFF.toNanos() << Math.min(failures, MAX_DOUBLINGS));
         failures++;
         lastFailure = why;
         retryNanos = System.nanoTime() + backoff;
@@ -161,7 +162,7 @@ final class PeerLink {
                 .group(client.eventLoops())
                 .channel(ChunkTransport.BEST.client())
                 .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Limits.CONNECT_TIMEOUT.toMillis())
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) ChunkClientLimits.CONNECT_TIMEOUT.toMillis())
                 .option(ChannelOption.ALLOCATOR, ChunkTransport.ALLOCATOR)
                 .option(ChannelOption.RECVBUF_ALLOCATOR, ChunkTransport.readSizes())
                 .handler(new Setup())
@@ -184,7 +185,7 @@ final class PeerLink {
                                         connection.close("no welcome in time");
                                     }
                                 },
-                                Limits.CONNECT_TIMEOUT.toMillis(),
+                                ChunkClientLimits.CONNECT_TIMEOUT.toMillis(),
                                 TimeUnit.MILLISECONDS);
             } else {
                 settle(begun, null, String.valueOf(done.cause().getMessage()));
@@ -213,7 +214,7 @@ final class PeerLink {
             SslContext tls = client.tls();
             if (tls != null) {
                 SslHandler handler = tls.newHandler(channel.alloc(), peer.host(), peer.port());
-                handler.setHandshakeTimeoutMillis(Limits.CONNECT_TIMEOUT.toMillis());
+                handler.setHandshakeTimeoutMillis(ChunkClientLimits.CONNECT_TIMEOUT.toMillis());
                 channel.pipeline().addLast(handler);
                 handler.handshakeFuture().addListener(done -> {
                     if (!done.isSuccess()) {

@@ -38,14 +38,14 @@ import org.jspecify.annotations.Nullable;
 /** The chunks of another node. Calls block their (virtual) thread, no longer than their timeout. Thread-safe. */
 final class RemoteChunkStore implements ChunkStore, AutoCloseable {
     private final ChunkClient client;
-    private final Peer peer;
+    private final DataserverAddress peer;
     private final PeerLink small;
     private final List<PeerLink> bulk;
     private final LocalReads local;
     private final Future<?> ticking;
     private final AtomicInteger turns = new AtomicInteger();
 
-    RemoteChunkStore(ChunkClient client, Peer peer) {
+    RemoteChunkStore(ChunkClient client, DataserverAddress peer) {
         this.client = client;
         this.peer = peer;
         this.small = new PeerLink(client, peer);
@@ -61,12 +61,12 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
         return local.bytes();
     }
 
-    Peer peer() {
+    DataserverAddress peer() {
         return peer;
     }
 
     private PeerConnection connection(long bytes) throws ChunkException {
-        return bytes <= Limits.MAX_SMALL_BYTES
+        return bytes <= ChunkClientLimits.MAX_SMALL_BYTES
                 ? small.get()
                 : bulk.get(Math.floorMod(turns.getAndIncrement(), bulk.size())).get();
     }

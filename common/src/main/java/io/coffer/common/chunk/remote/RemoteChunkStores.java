@@ -71,9 +71,9 @@ public final class RemoteChunkStores implements ChunkStores, AutoCloseable {
                 || node.address().isEmpty()) {
             return Optional.empty();
         }
-        Peer peer;
+        DataserverAddress peer;
         try {
-            peer = Peer.of(id, node.address());
+            peer = DataserverAddress.of(id, node.address());
         } catch (IllegalArgumentException e) {
             LOG.warn("node {} can't be reached: {}", node.label(), e.getMessage());
             return Optional.empty();
@@ -82,7 +82,7 @@ public final class RemoteChunkStores implements ChunkStores, AutoCloseable {
         return known != null && known.peer().equals(peer) ? Optional.of(known) : replaced(map, peer);
     }
 
-    private Optional<ChunkStore> replaced(ClusterMap map, Peer peer) {
+    private Optional<ChunkStore> replaced(ClusterMap map, DataserverAddress peer) {
         synchronized (stores) {
             if (closed) {
                 return Optional.empty();

@@ -80,7 +80,7 @@ public final class ClusterMapWatch implements Closeable {
                 if (endpoint != null && connection != null) {
                     follow(endpoint, connection);
                 }
-                Thread.sleep(Limits.FIRST_PAUSE.toMillis());
+                Thread.sleep(MetadataClientLimits.FIRST_PAUSE.toMillis());
             }
         } catch (InterruptedException e) {
             // closed
@@ -107,7 +107,7 @@ public final class ClusterMapWatch implements Closeable {
             connection.stub().watchMap(request, stream);
             MapUpdates updates = new MapUpdates();
             while (true) {
-                Optional<MapUpdate> update = stream.next(Limits.WATCH_SILENCE);
+                Optional<MapUpdate> update = stream.next(MetadataClientLimits.WATCH_SILENCE);
                 if (update.isEmpty()) {
                     break;
                 }
@@ -136,7 +136,7 @@ public final class ClusterMapWatch implements Closeable {
     private static ClusterMapDelta gather(ClusterMapDelta first, MapUpdates updates, MapStream stream)
             throws InterruptedException {
         ClusterMapDelta all = first;
-        for (int i = 0; i < Limits.WATCH_WINDOW; i++) {
+        for (int i = 0; i < MetadataClientLimits.WATCH_WINDOW; i++) {
             Optional<MapUpdate> next = stream.next(Duration.ZERO);
             if (next.isEmpty()) {
                 break;

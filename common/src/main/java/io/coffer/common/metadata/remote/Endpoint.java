@@ -132,7 +132,7 @@ final class Endpoint {
         } catch (RuntimeException e) {
             // The map may name anything; who registered it is to blame, and must not stop the calls to others.
             LOG.warn("there is no connection to metaserver {}", address, e);
-            usableFromNanos = ticker.nanos() + Limits.LONGEST_BACKOFF.toNanos();
+            usableFromNanos = ticker.nanos() + MetadataClientLimits.LONGEST_BACKOFF.toNanos();
             return null;
         }
     }
@@ -204,7 +204,8 @@ final class Endpoint {
         }
         connection = null;
         long backoff = Math.min(
-                Limits.LONGEST_BACKOFF.toNanos(), Limits.FIRST_BACKOFF.toNanos() << Math.min(failures, Byte.SIZE));
+                MetadataClientLimits.LONGEST_BACKOFF.toNanos(),
+                MetadataClientLimits.FIRST_BACKOFF.toNanos() << Math.min(failures, Byte.SIZE));
         if (failures++ == 0) {
             LOG.info("metaserver {} can't be reached: {}", address, why);
         }
@@ -227,7 +228,7 @@ final class Endpoint {
             lock.unlock();
         }
         asked.stub
-                .withDeadlineAfter(Limits.PING_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
+                .withDeadlineAfter(MetadataClientLimits.PING_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
                 .ping(PingRequest.getDefaultInstance(), new Pong(asked));
     }
 
@@ -239,7 +240,7 @@ final class Endpoint {
     }
 
     private boolean isSilent(Connection owing) {
-        return owing.owed > 0 && ticker.nanos() - owing.heardNanos >= Limits.SILENCE.toNanos();
+        return owing.owed > 0 && ticker.nanos() - owing.heardNanos >= MetadataClientLimits.SILENCE.toNanos();
     }
 
     private final class Pong implements StreamObserver<PingReply> {

@@ -32,12 +32,12 @@ final class Exchange implements ClientResponseObserver<Calls, Answers> {
     private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
     private final AtomicLong lastId = new AtomicLong();
 
-    private @Nullable Gatherer<Sent, Calls> calls;
+    private @Nullable MessageBatcher<Sent, Calls> calls;
     private volatile @Nullable Throwable ended;
 
     private record Pending(StreamObserver<Answer> answer, long deadlineNanos) {}
 
-    private record Sent(Call content) implements Gatherer.Item {
+    private record Sent(Call content) implements MessageBatcher.Item {
         @Override
         public void left() {}
     }
@@ -49,7 +49,7 @@ final class Exchange implements ClientResponseObserver<Calls, Answers> {
 
     @Override
     public void beforeStart(ClientCallStreamObserver<Calls> out) {
-        calls = new Gatherer<>(out, Exchange::message);
+        calls = new MessageBatcher<>(out, Exchange::message);
     }
 
     private static Calls message(List<Sent> sent) {
@@ -87,8 +87,8 @@ final class Exchange implements ClientResponseObserver<Calls, Answers> {
         return span == null ? ByteString.EMPTY : UnsafeByteOperations.unsafeWrap(span.toBytes());
     }
 
-    private Gatherer<Sent, Calls> gatherer() {
-        Gatherer<Sent, Calls> started = calls;
+    private MessageBatcher<Sent, Calls> gatherer() {
+        MessageBatcher<Sent, Calls> started = calls;
         if (started == null) {
             throw new IllegalStateException("the stream hasn't begun");
         }
@@ -103,7 +103,7 @@ final class Exchange implements ClientResponseObserver<Calls, Answers> {
     @Override
     public void onNext(Answers message) {
         time.told(message.getGroupMillis());
-        if (message.getAnswersCount() == 1 && message.getSerializedSize() <= Limits.SHORT_ANSWER_BYTES) {
+        if (message.getAnswersCount() == 1 && message.getSerializedSize() <= MetadataClientLimits.SHORT_ANSWER_BYTES) {
             settle(message.getAnswers(0));
         } else {
             // One wake for all of them; and a listing takes as long to decode as a hundred small answers, while others

@@ -72,7 +72,7 @@ public final class HeartbeatSender implements Closeable {
     }
 
     private void run() {
-        long period = Limits.HEARTBEAT_PERIOD.toMillis();
+        long period = MetadataClientLimits.HEARTBEAT_PERIOD.toMillis();
         try {
             while (true) {
                 long began = System.nanoTime();
@@ -104,7 +104,7 @@ public final class HeartbeatSender implements Closeable {
 
     /** Waits until the cluster's time is known, but not for long. */
     public void awaitAnswer() throws InterruptedException {
-        if (!answered.await(Limits.CLOCK_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!answered.await(MetadataClientLimits.CLOCK_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
             LOG.info("no heartbeat was answered yet");
         }
     }

@@ -26,7 +26,7 @@ final class MapStream implements ClientResponseObserver<WatchMapRequest, MapUpda
     @Override
     public void beforeStart(ClientCallStreamObserver<WatchMapRequest> requestStream) {
         call = requestStream;
-        requestStream.disableAutoRequestWithInitial(Limits.WATCH_WINDOW);
+        requestStream.disableAutoRequestWithInitial(MetadataClientLimits.WATCH_WINDOW);
     }
 
     @Override

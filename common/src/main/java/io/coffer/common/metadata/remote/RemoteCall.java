@@ -40,7 +40,7 @@ final class RemoteCall<R extends Reply> {
     private final Work work = Work.current();
 
     private final Set<Endpoint> asked = new HashSet<>();
-    private long pauseNanos = Limits.FIRST_PAUSE.toNanos();
+    private long pauseNanos = MetadataClientLimits.FIRST_PAUSE.toNanos();
     private String last = "no metaserver can be reached";
 
     /** Whether an earlier attempt may have been carried out, or may still be. */
@@ -114,7 +114,7 @@ final class RemoteCall<R extends Reply> {
         } catch (RejectedExecutionException e) {
             fail("the client is closed");
         }
-        pauseNanos = Math.min(2 * pauseNanos, Limits.LONGEST_PAUSE.toNanos());
+        pauseNanos = Math.min(2 * pauseNanos, MetadataClientLimits.LONGEST_PAUSE.toNanos());
     }
 
     private void fail(String why) {

@@ -75,7 +75,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
         this.settings = settings;
         this.ticker = ticker;
         this.endpoints = new Endpoints(connector, seeds, ticker, time);
-        long tick = Limits.TICK.toMillis();
+        long tick = MetadataClientLimits.TICK.toMillis();
         timer.scheduleWithFixedDelay(endpoints::tick, tick, tick, TimeUnit.MILLISECONDS);
         this.watch = new ClusterMapWatch(endpoints);
         watch.listen(endpoints::update);

@@ -39,7 +39,7 @@ final class LocalReadsTest {
     private final Random random = new Random(5);
     private final byte[] content = new byte[AT + LENGTH + 1000];
     private final AtomicInteger located = new AtomicInteger();
-    private final LocalReads reads = new LocalReads(new Peer(new NodeId(UUID.randomUUID()), "here", 1));
+    private final LocalReads reads = new LocalReads(new DataserverAddress(new NodeId(UUID.randomUUID()), "here", 1));
     private Path file;
 
     @BeforeEach

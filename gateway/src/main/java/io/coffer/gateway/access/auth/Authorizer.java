@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The one decision whether an S3 request may do what it asks; what no rule allows is denied. For each action that the request needs, the
- * {@link Evaluator} combines the sender's own policies with what {@link BucketRules} says for the owners of the bucket and the object. The root
+ * {@link Evaluator} combines the sender's own policies with what {@link BucketPermissions} says for the owners of the bucket and the object. The root
  * of a bucket's account can always read, replace and remove the bucket's policy, whatever that says. Anonymous requests may neither list buckets nor
  * create them. The buckets of a disabled account or tenant are closed to everybody. Thread-safe.
  */
@@ -58,7 +58,7 @@ public final class Authorizer implements AccessCheck {
 
     private final ResourceFacts resources;
     private final Shares shares;
-    private final BucketRules.Cluster cluster;
+    private final BucketPermissions.Cluster cluster;
 
     /** A reason is put into words only for those who ask {@link #require}. */
     private sealed interface Decision {
@@ -70,7 +70,7 @@ public final class Authorizer implements AccessCheck {
     public Authorizer(ResourceFacts resources, Shares shares) {
         this.shares = shares;
         this.resources = resources;
-        this.cluster = new BucketRules.Cluster(resources, new PublicAccess(resources), this);
+        this.cluster = new BucketPermissions.Cluster(resources, new PublicAccess(resources), this);
     }
 
     /**
@@ -124,7 +124,7 @@ public final class Authorizer implements AccessCheck {
             return new Decision.Refused(
                     () -> "a signature of version 2 doesn't say that the bucket of another tenant is meant");
         }
-        BucketRules rules = new BucketRules(cluster, request, bucket, owner, policy, facts);
+        BucketPermissions rules = new BucketPermissions(cluster, request, bucket, owner, policy, facts);
         Resource resource = Resource.InS3.of(bucket, request.key(), identity.tenant());
         try (PolicyMemory.Lease _ = shares.policies().hold(identity, bucket, policy)) {
             Decision decision = evaluate(request, resource, facts, rules);

@@ -3,7 +3,7 @@ package io.coffer.gateway.access.identity;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.OperatorRole;
-import io.coffer.gateway.core.http.Peer;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.policy.GivenFacts;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.sender.Identity;
@@ -26,7 +26,7 @@ public record Caller(Identity.Signed identity, Map<String, List<String>> facts) 
         facts = Map.copyOf(facts);
     }
 
-    public static Caller of(Identity.Signed identity, Peer peer, long nowMillis) {
+    public static Caller of(Identity.Signed identity, ClientInfo peer, long nowMillis) {
         return new Caller(
                 identity, GivenFacts.ofRequest(nowMillis, peer.address().getAddress(), peer.tls() != null));
     }

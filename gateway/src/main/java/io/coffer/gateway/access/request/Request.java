@@ -6,8 +6,8 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.CopySource;
 import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.host.HostMatch;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.Peer;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.payload.ObjectBody;
@@ -48,7 +48,7 @@ public final class Request {
             String requestId,
             Identity identity,
             PayloadCheck payload,
-            Peer peer,
+            ClientInfo peer,
             long nowMillis,
             WriteRequest write,
             RequestNotes notes,
@@ -174,8 +174,8 @@ public final class Request {
     }
 
     /** Adds the sender. From here on the headers are those that the authentication vouches for, without the empty ones. */
-    public Request authenticated(String id, Authentication who, Peer peer, long nowMillis) {
-        Headers given = GivenHeaders.of(method, who.headers());
+    public Request authenticated(String id, Authentication who, ClientInfo peer, long nowMillis) {
+        Headers given = NonEmptyHeaders.of(method, who.headers());
         Sender known = new Sender(
                 id,
                 who.identity(),
@@ -328,7 +328,7 @@ public final class Request {
         return sender().payload();
     }
 
-    public Peer peer() {
+    public ClientInfo peer() {
         return sender().peer();
     }
 

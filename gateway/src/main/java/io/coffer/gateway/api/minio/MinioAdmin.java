@@ -50,7 +50,7 @@ public final class MinioAdmin implements ExchangeHandler {
     private final Parts parts;
     private final Authenticator withoutRegion;
     private final Authenticator withRegion;
-    private final Map<String, Route> routes = new HashMap<>();
+    private final Map<String, MinioRoute> routes = new HashMap<>();
 
     /** @param auth the settings of S3, of which the allowed skew of clocks holds here too */
     public record Parts(
@@ -69,7 +69,7 @@ public final class MinioAdmin implements ExchangeHandler {
         this.withoutRegion = new Authenticator(
                 auth.withRegions(List.of("")), parts.identities().credentials());
         this.withRegion = new Authenticator(auth, parts.identities().credentials());
-        for (Route route : Routes.all(parts.info())) {
+        for (MinioRoute route : Routes.all(parts.info())) {
             VERSIONS.forEach(
                     version -> routes.put(route.method() + ' ' + PREFIX + version + '/' + route.path(), route));
         }
@@ -110,7 +110,7 @@ public final class MinioAdmin implements ExchangeHandler {
                 .target(head.path());
         MinioException refusal;
         try {
-            Route route = routes.get(head.method() + ' ' + head.path());
+            MinioRoute route = routes.get(head.method() + ' ' + head.path());
             if (route == null) {
                 throw MinioException.notOffered(
                         "this call of MinIO's admin protocol. Its own command is 'coffer admin'");
@@ -147,7 +147,7 @@ public final class MinioAdmin implements ExchangeHandler {
                         .toString());
     }
 
-    private Answer run(Route route, Exchange exchange, String id, AuditEvent.Builder event)
+    private Answer run(MinioRoute route, Exchange exchange, String id, AuditEvent.Builder event)
             throws MinioException, RequestException, RefusedException, IOException {
         RequestHead head = exchange.head();
         long now = parts.clock().millis();

@@ -6,78 +6,79 @@ import java.util.List;
 final class Routes {
     private Routes() {}
 
-    static List<Route> all(ServerInfo info) {
+    static List<MinioRoute> all(ServerInfo info) {
         return List.of(
-                new Route("GET", "info", "ServerInfo", info::answer),
-                new Route("GET", "datausageinfo", "DataUsageInfo", info::dataUsage),
-                new Route("PUT", "add-user", "AddUser", UserCalls::add),
-                new Route("DELETE", "remove-user", "RemoveUser", UserCalls::remove),
-                new Route("GET", "list-users", "ListUsers", UserCalls::list),
-                new Route("GET", "user-info", "GetUserInfo", UserCalls::info),
-                new Route("PUT", "set-user-status", "SetUserStatus", UserCalls::setStatus),
-                new Route(
+                new MinioRoute("GET", "info", "ServerInfo", info::answer),
+                new MinioRoute("GET", "datausageinfo", "DataUsageInfo", info::dataUsage),
+                new MinioRoute("PUT", "add-user", "AddUser", UserCalls::add),
+                new MinioRoute("DELETE", "remove-user", "RemoveUser", UserCalls::remove),
+                new MinioRoute("GET", "list-users", "ListUsers", UserCalls::list),
+                new MinioRoute("GET", "user-info", "GetUserInfo", UserCalls::info),
+                new MinioRoute("PUT", "set-user-status", "SetUserStatus", UserCalls::setStatus),
+                new MinioRoute(
                         "POST",
                         "revoke-tokens/builtin",
                         "RevokeTokens",
                         call -> UserCalls.revoke(call, Naming.BUILT_IN)),
-                new Route("POST", "revoke-tokens/ldap", "RevokeTokens", call -> UserCalls.revoke(call, Naming.LDAP)),
-                new Route("PUT", "update-group-members", "UpdateGroupMembers", GroupCalls::updateMembers),
-                new Route("GET", "group", "GetGroup", GroupCalls::info),
-                new Route("GET", "groups", "ListGroups", GroupCalls::list),
-                new Route("PUT", "set-group-status", "SetGroupStatus", GroupCalls::setStatus),
-                new Route("PUT", "add-canned-policy", "AddCannedPolicy", PolicyCalls::add),
-                new Route("DELETE", "remove-canned-policy", "RemoveCannedPolicy", PolicyCalls::remove),
-                new Route("GET", "list-canned-policies", "ListCannedPolicies", PolicyCalls::list),
-                new Route("GET", "info-canned-policy", "InfoCannedPolicy", PolicyCalls::info),
-                new Route("PUT", "set-user-or-group-policy", "SetPolicy", AttachmentCalls::set),
-                new Route(
+                new MinioRoute(
+                        "POST", "revoke-tokens/ldap", "RevokeTokens", call -> UserCalls.revoke(call, Naming.LDAP)),
+                new MinioRoute("PUT", "update-group-members", "UpdateGroupMembers", GroupCalls::updateMembers),
+                new MinioRoute("GET", "group", "GetGroup", GroupCalls::info),
+                new MinioRoute("GET", "groups", "ListGroups", GroupCalls::list),
+                new MinioRoute("PUT", "set-group-status", "SetGroupStatus", GroupCalls::setStatus),
+                new MinioRoute("PUT", "add-canned-policy", "AddCannedPolicy", PolicyCalls::add),
+                new MinioRoute("DELETE", "remove-canned-policy", "RemoveCannedPolicy", PolicyCalls::remove),
+                new MinioRoute("GET", "list-canned-policies", "ListCannedPolicies", PolicyCalls::list),
+                new MinioRoute("GET", "info-canned-policy", "InfoCannedPolicy", PolicyCalls::info),
+                new MinioRoute("PUT", "set-user-or-group-policy", "SetPolicy", AttachmentCalls::set),
+                new MinioRoute(
                         "POST",
                         "idp/builtin/policy/attach",
                         "AttachPolicy",
                         call -> AttachmentCalls.attach(call, Naming.BUILT_IN)),
-                new Route(
+                new MinioRoute(
                         "POST",
                         "idp/ldap/policy/attach",
                         "AttachPolicy",
                         call -> AttachmentCalls.attach(call, Naming.LDAP)),
-                new Route(
+                new MinioRoute(
                         "POST",
                         "idp/builtin/policy/detach",
                         "DetachPolicy",
                         call -> AttachmentCalls.detach(call, Naming.BUILT_IN)),
-                new Route(
+                new MinioRoute(
                         "POST",
                         "idp/ldap/policy/detach",
                         "DetachPolicy",
                         call -> AttachmentCalls.detach(call, Naming.LDAP)),
-                new Route(
+                new MinioRoute(
                         "GET",
                         "idp/builtin/policy-entities",
                         "ListPolicyEntities",
                         call -> PolicyEntities.list(call, Naming.BUILT_IN)),
-                new Route(
+                new MinioRoute(
                         "GET",
                         "idp/ldap/policy-entities",
                         "ListPolicyEntities",
                         call -> PolicyEntities.list(call, Naming.LDAP)),
-                new Route(
+                new MinioRoute(
                         "PUT", "add-service-account", "AddServiceAccount", call -> KeyCalls.add(call, Naming.BUILT_IN)),
-                new Route(
+                new MinioRoute(
                         "PUT",
                         "idp/ldap/add-service-account",
                         "AddServiceAccount",
                         call -> KeyCalls.add(call, Naming.LDAP)),
-                new Route("POST", "update-service-account", "UpdateServiceAccount", KeyCalls::update),
-                new Route("DELETE", "delete-service-account", "DeleteServiceAccount", KeyCalls::delete),
-                new Route("GET", "info-service-account", "InfoServiceAccount", KeyListings::info),
-                new Route("GET", "info-access-key", "InfoAccessKey", KeyListings::info),
-                new Route("GET", "list-service-accounts", "ListServiceAccounts", KeyListings::ofOne),
-                new Route(
+                new MinioRoute("POST", "update-service-account", "UpdateServiceAccount", KeyCalls::update),
+                new MinioRoute("DELETE", "delete-service-account", "DeleteServiceAccount", KeyCalls::delete),
+                new MinioRoute("GET", "info-service-account", "InfoServiceAccount", KeyListings::info),
+                new MinioRoute("GET", "info-access-key", "InfoAccessKey", KeyListings::info),
+                new MinioRoute("GET", "list-service-accounts", "ListServiceAccounts", KeyListings::ofOne),
+                new MinioRoute(
                         "GET",
                         "list-access-keys-bulk",
                         "ListAccessKeys",
                         call -> KeyListings.ofMany(call, Naming.BUILT_IN)),
-                new Route(
+                new MinioRoute(
                         "GET",
                         "idp/ldap/list-access-keys-bulk",
                         "ListAccessKeys",

@@ -27,9 +27,9 @@ import io.coffer.gateway.core.header.CopySource;
 import io.coffer.gateway.core.header.Keys;
 import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.host.Hosts;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.ExchangeHandler;
-import io.coffer.gateway.core.http.Peer;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.sender.Identity;
@@ -324,7 +324,8 @@ public final class S3Service implements ExchangeHandler {
                 && Subresources.in(request.query()).isEmpty();
     }
 
-    private Request authenticate(Request parsed, Peer peer, CountedBody body, Admission.Place place, Outcome outcome)
+    private Request authenticate(
+            Request parsed, ClientInfo peer, CountedBody body, Admission.Place place, Outcome outcome)
             throws RequestException, IOException {
         if (isForm(parsed)) {
             return authenticateForm(parsed, peer, body, place, outcome);
@@ -341,7 +342,7 @@ public final class S3Service implements ExchangeHandler {
      * any request that writes an object, with the fields as its headers and the file as its body.
      */
     private Request authenticateForm(
-            Request parsed, Peer peer, CountedBody body, Admission.Place place, Outcome outcome)
+            Request parsed, ClientInfo peer, CountedBody body, Admission.Place place, Outcome outcome)
             throws RequestException, IOException {
         place.readForm();
         FormUpload form = FormUpload.open(parsed.headers(), body);

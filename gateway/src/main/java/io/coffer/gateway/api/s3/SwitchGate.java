@@ -6,7 +6,7 @@ import io.coffer.gateway.access.request.SenderCheck;
 import io.coffer.gateway.api.s3.operation.SystemFiles;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.http.Peer;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Switch;
@@ -35,7 +35,7 @@ final class SwitchGate {
     }
 
     /** Applies the cluster's switches, before the sender is known. */
-    void admit(Peer peer, Outcome outcome) throws RequestException {
+    void admit(ClientInfo peer, Outcome outcome) throws RequestException {
         apply(source.ofCluster(), peer, outcome);
     }
 
@@ -61,7 +61,7 @@ final class SwitchGate {
         return request.with(switches);
     }
 
-    private static void apply(Switches switches, Peer peer, Outcome outcome) throws RequestException {
+    private static void apply(Switches switches, ClientInfo peer, Outcome outcome) throws RequestException {
         outcome.governedBy(switches);
         switches.requireTransport(peer.secure());
     }

@@ -9,7 +9,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Lets a handshake succeed whichever certificate the client shows, since a client that signs its requests may have one that is meant for other
- * servers. The handshake still proves that the client holds the key. Whoever reads {@link Peer#certificates} decides whether they are trusted.
+ * servers. The handshake still proves that the client holds the key. Whoever reads {@link ClientInfo#certificates} decides whether they are trusted.
  */
 final class AnyClientCertificate extends X509ExtendedTrustManager {
     private final List<X509Certificate> authorities;

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 public interface Exchange {
     RequestHead head();
 
-    Peer peer();
+    ClientInfo peer();
 
     RequestBody body();
 

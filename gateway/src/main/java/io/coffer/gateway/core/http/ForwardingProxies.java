@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The proxies that say in headers whose requests they pass on. A request from one of them gets the visitor as its {@link Peer}; the same
+ * The proxies that say in headers whose requests they pass on. A request from one of them gets the visitor as its {@link ClientInfo}; the same
  * headers from anybody else are ignored.
  *
  * @param header the one that the proxies write; the other one they would pass on as the visitor has made it up
@@ -25,7 +25,7 @@ public record ForwardingProxies(Predicate<InetAddress> addresses, ForwardedHeade
     }
 
     /** Each proxy appends whom it has heard from, so the last hop that is no named proxy is the visitor, and all before it is hearsay. */
-    Peer visitor(Peer proxy, Headers headers) {
+    ClientInfo visitor(ClientInfo proxy, Headers headers) {
         InetSocketAddress address = proxy.address();
         String tls = proxy.tls();
         List<ForwardedHeader.Hop> hops = header.hops(headers);
@@ -34,17 +34,17 @@ public record ForwardingProxies(Predicate<InetAddress> addresses, ForwardedHeade
                 address = new InetSocketAddress(hop.address(), 0);
             }
             if (hop.scheme() != null) {
-                tls = hop.scheme().equalsIgnoreCase("https") ? Peer.UNKNOWN_TLS : null;
+                tls = hop.scheme().equalsIgnoreCase("https") ? ClientInfo.UNKNOWN_TLS : null;
             }
             if (hop.address() == null || !addresses.test(hop.address())) {
                 break;
             }
         }
         // A certificate on this connection is the proxy's own.
-        return hops.isEmpty() ? proxy : new Peer(address, tls);
+        return hops.isEmpty() ? proxy : new ClientInfo(address, tls);
     }
 
-    private record Forwarded(Exchange exchange, Peer peer) implements Exchange {
+    private record Forwarded(Exchange exchange, ClientInfo peer) implements Exchange {
         @Override
         public RequestHead head() {
             return exchange.head();

@@ -58,7 +58,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
     private @Nullable ChannelHandlerContext channelContext;
     private @Nullable ConnectionOutput channelOutput;
     /** Known with the first request. */
-    private @Nullable Peer peer;
+    private @Nullable ClientInfo peer;
 
     private Phase phase = Phase.HEAD;
     private long deadlineNanos;
@@ -326,7 +326,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
     // A request
 
     private void beginExchange(RequestHead head) {
-        Peer client = peer == null ? Peer.of(netty().channel()) : peer;
+        ClientInfo client = peer == null ? ClientInfo.of(netty().channel()) : peer;
         peer = client;
         InboundBody body = new InboundBody(
                 this, head.length(), head.expectContinue(), context.limits().body(), context.budget());

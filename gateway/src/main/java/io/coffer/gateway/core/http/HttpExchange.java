@@ -20,7 +20,7 @@ final class HttpExchange implements Exchange, Runnable {
 
     private final HttpConnection connection;
     private final RequestHead head;
-    private final Peer peer;
+    private final ClientInfo peer;
     private final InboundBody body;
 
     // The handler's thread only.
@@ -33,7 +33,7 @@ final class HttpExchange implements Exchange, Runnable {
     /** The event loop only. */
     private boolean wireDone;
 
-    HttpExchange(HttpConnection connection, RequestHead head, Peer peer, InboundBody body) {
+    HttpExchange(HttpConnection connection, RequestHead head, ClientInfo peer, InboundBody body) {
         this.connection = connection;
         this.head = head;
         this.peer = peer;
@@ -85,7 +85,7 @@ final class HttpExchange implements Exchange, Runnable {
     }
 
     @Override
-    public Peer peer() {
+    public ClientInfo peer() {
         return peer;
     }
 

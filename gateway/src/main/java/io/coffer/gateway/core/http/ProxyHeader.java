@@ -120,10 +120,10 @@ final class ProxyHeader extends ChannelInboundHandlerAdapter {
     private static String version(HAProxySSLTLV ssl) {
         for (HAProxyTLV tlv : ssl.encapsulatedTLVs()) {
             if (tlv.type() == HAProxyTLV.Type.PP2_TYPE_SSL_VERSION) {
-                return Peer.version(tlv.content().toString(StandardCharsets.US_ASCII));
+                return ClientInfo.version(tlv.content().toString(StandardCharsets.US_ASCII));
             }
         }
-        return Peer.UNKNOWN_TLS;
+        return ClientInfo.UNKNOWN_TLS;
     }
 
     @Override

@@ -44,7 +44,7 @@ final class ServerTls implements AutoCloseable {
     private final AtomicLong lookedNanos = new AtomicLong(System.nanoTime());
     private final AtomicBoolean looking = new AtomicBoolean();
 
-    private volatile ShownCertificates shown;
+    private volatile CertificateSelector shown;
     private volatile long revision;
 
     // Guarded by this.
@@ -64,14 +64,14 @@ final class ServerTls implements AutoCloseable {
         this.source = source;
         this.clock = clock;
         this.revision = source.revision();
-        ShownCertificates.Loaded first = ShownCertificates.Loaded.of(source.identity(), null);
+        CertificateSelector.Loaded first = CertificateSelector.Loaded.of(source.identity(), null);
         tellEnd(server, first);
-        this.shown = new ShownCertificates(first, others(Map.of()), clock.instant());
+        this.shown = new CertificateSelector(first, others(Map.of()), clock.instant());
     }
 
     /** What speaks TLS on a new connection. */
     ChannelHandler newHandler(Channel channel) {
-        ShownCertificates now = shown;
+        CertificateSelector now = shown;
         if (now.others().isEmpty()) {
             SslHandler handler = now.first().context().newHandler(channel.alloc());
             handler.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT.toMillis());
@@ -115,16 +115,18 @@ final class ServerTls implements AutoCloseable {
         revision = source.revision();
         releaseFormer();
         failing.clear();
-        ShownCertificates before = shown;
-        ShownCertificates.Loaded first = renew(server, source, null, before.first());
-        shown = new ShownCertificates(first == null ? before.first() : first, others(before.others()), clock.instant());
+        CertificateSelector before = shown;
+        CertificateSelector.Loaded first = renew(server, source, null, before.first());
+        shown = new CertificateSelector(
+                first == null ? before.first() : first, others(before.others()), clock.instant());
         complaints.keySet().retainAll(failing);
         Set<SslContext> gone = before.contexts();
         gone.removeAll(shown.contexts());
         former.addAll(gone);
     }
 
-    private synchronized Map<String, ShownCertificates.Loaded> others(Map<String, ShownCertificates.Loaded> before) {
+    private synchronized Map<String, CertificateSelector.Loaded> others(
+            Map<String, CertificateSelector.Loaded> before) {
         List<HostCertificate> listed;
         try {
             listed = source.others();
@@ -134,7 +136,7 @@ final class ServerTls implements AutoCloseable {
             }
             return before;
         }
-        Map<String, ShownCertificates.Loaded> found = new HashMap<>();
+        Map<String, CertificateSelector.Loaded> found = new HashMap<>();
         for (HostCertificate other : listed) {
             String label = other.label();
             found.computeIfAbsent(
@@ -144,15 +146,15 @@ final class ServerTls implements AutoCloseable {
     }
 
     /** The certificate that the source has now, or the known one if that can't be used. */
-    private ShownCertificates.@Nullable Loaded renew(
-            String owner, TlsSource from, @Nullable String onlyFor, ShownCertificates.@Nullable Loaded known) {
+    private CertificateSelector.@Nullable Loaded renew(
+            String owner, TlsSource from, @Nullable String onlyFor, CertificateSelector.@Nullable Loaded known) {
         try {
             TlsIdentity found = from.identity();
             if (known != null && found.equals(known.identity())) {
                 return known;
             }
             found.requireWhole();
-            ShownCertificates.Loaded next = ShownCertificates.Loaded.of(found, onlyFor);
+            CertificateSelector.Loaded next = CertificateSelector.Loaded.of(found, onlyFor);
             LOG.info("{} has a new certificate, which ends on {}", owner, next.expires());
             tellEnd(owner, next);
             return next;
@@ -179,7 +181,7 @@ final class ServerTls implements AutoCloseable {
         return !problem.equals(complaints.put(about, problem));
     }
 
-    private void tellEnd(String owner, ShownCertificates.Loaded certificate) {
+    private void tellEnd(String owner, CertificateSelector.Loaded certificate) {
         if (certificate.expires().isBefore(clock.instant().plus(WARNING))) {
             LOG.warn("the certificate of {} ends on {}", owner, certificate.expires());
         }

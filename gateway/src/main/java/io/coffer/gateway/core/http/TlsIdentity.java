@@ -87,7 +87,7 @@ public final class TlsIdentity implements TlsSource {
         if (directory.exists(CERTIFICATE_FILE) && directory.exists(KEY_FILE)) {
             TlsIdentity known = load(directory, CERTIFICATE_FILE, KEY_FILE);
             X509Certificate certificate = known.certificate();
-            if (!SelfMadeCertificate.isOne(certificate)) {
+            if (!SelfSignedCertificate.isOne(certificate)) {
                 return known;
             }
             if (!KeyMatch.isKeyOf(certificate, known.key)) {
@@ -101,7 +101,7 @@ public final class TlsIdentity implements TlsSource {
                         known.expires());
             }
         }
-        TlsIdentity made = SelfMadeCertificate.make(hosts, now);
+        TlsIdentity made = SelfSignedCertificate.make(hosts, now);
         directory.createDirectories("");
         directory.replace(KEY_FILE, made.key);
         directory.replace(CERTIFICATE_FILE, made.certificates);
@@ -121,7 +121,7 @@ public final class TlsIdentity implements TlsSource {
             TlsIdentity identity = new TlsIdentity(SavedText.toUtf8(certificateFile), SavedText.toUtf8(keyFile));
             identity.requireUsable();
             X509Certificate certificate = identity.certificate();
-            if (SelfMadeCertificate.isOne(certificate) || SelfMadeCertificate.resemblesOne(certificate)) {
+            if (SelfSignedCertificate.isOne(certificate) || SelfSignedCertificate.resemblesOne(certificate)) {
                 certificate.verify(certificate.getPublicKey());
             }
             return true;

@@ -2,7 +2,7 @@ package io.coffer.gateway.feature.accesslog;
 
 import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.header.UriEncoding;
-import io.coffer.gateway.core.http.Peer;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.policy.GivenFacts;
 import io.coffer.gateway.core.policy.Principal;
@@ -54,7 +54,7 @@ final class LogLine {
         LoggedRequest.Origin origin = request.origin();
         LoggedRequest.Answer answer = request.answer();
         RequestHead head = origin.head();
-        Peer peer = origin.peer();
+        ClientInfo peer = origin.peer();
         boolean whole = !request.isPartOfAnother();
         String key = request.key();
 

@@ -1,6 +1,6 @@
 package io.coffer.gateway.feature.accesslog;
 
-import io.coffer.gateway.core.http.Peer;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.sender.Identity;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ public record LoggedRequest(
      *
      * @param hostId empty where the answer has none
      */
-    public record Origin(RequestHead head, Peer peer, long arrivedMillis, String requestId, String hostId) {}
+    public record Origin(RequestHead head, ClientInfo peer, long arrivedMillis, String requestId, String hostId) {}
 
     /**
      * Who sent a request.

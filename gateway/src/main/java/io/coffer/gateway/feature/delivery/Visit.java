@@ -3,8 +3,8 @@ package io.coffer.gateway.feature.delivery;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.Peer;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.feature.accesslog.LoggedRequest;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** One request of a visitor, and what has become known of it for the answer, the logs and the metrics. Used by the request's thread. */
 public final class Visit {
     private final RequestHead head;
-    private final Peer peer;
+    private final ClientInfo peer;
     private final String id;
     private final long nowMillis;
     private @Nullable Bucket bucket;
@@ -22,7 +22,7 @@ public final class Visit {
     private @Nullable RequestError error;
     private @Nullable RequestException refusal;
 
-    public Visit(RequestHead head, Peer peer, String id, long nowMillis) {
+    public Visit(RequestHead head, ClientInfo peer, String id, long nowMillis) {
         this.head = head;
         this.peer = peer;
         this.id = id;
@@ -33,7 +33,7 @@ public final class Visit {
         return head;
     }
 
-    public Peer peer() {
+    public ClientInfo peer() {
         return peer;
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Cursor(
         long run,
-        Scope scope,
+        VerifyScope scope,
         @Nullable InBucket inBucket,
         @Nullable OnDisk onDisk) {
     public Cursor {

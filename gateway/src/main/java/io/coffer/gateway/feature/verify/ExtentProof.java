@@ -5,7 +5,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.erasure.Striping;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.metadata.object.ExtentSlice;
-import io.coffer.gateway.store.extent.Agreement;
+import io.coffer.gateway.store.extent.CellComparison;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -23,7 +23,7 @@ final class ExtentProof {
     private final Volume volume;
     private final ExtentId extent;
     private final boolean quick;
-    private final Agreement agreement;
+    private final CellComparison agreement;
     private final List<SlotReader> slots = new ArrayList<>();
     private final Set<ChunkFault> faults = new LinkedHashSet<>();
 
@@ -39,7 +39,7 @@ final class ExtentProof {
         this.volume = volume;
         this.extent = slice.extent();
         this.quick = quick;
-        this.agreement = new Agreement(volume.scheme(), slice.extentLength());
+        this.agreement = new CellComparison(volume.scheme(), slice.extentLength());
         for (int index = 0; index < volume.members().size(); index++) {
             slots.add(new SlotReader(disks, volume, extent, index, quick));
         }

@@ -65,7 +65,7 @@ public final class Verifier {
     }
 
     /** Where a verification begins. NoSuchBucket if the scope names none. */
-    public Cursor begin(Scope scope) throws RequestException {
+    public Cursor begin(VerifyScope scope) throws RequestException {
         // The empty name stands for the place before the first bucket.
         String bucket =
                 scope.everything() ? "" : metadata.bucket(scope.bucket()).qualifiedName();
@@ -89,7 +89,7 @@ public final class Verifier {
     }
 
     private Page walk(Cursor cursor) throws RequestException {
-        Scope scope = cursor.scope();
+        VerifyScope scope = cursor.scope();
         Report report = new Report();
         Disks disks = new Disks(stores, maps.refresh());
         Allowance allowance = new Allowance(ticker, budget);

@@ -5,8 +5,8 @@ import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.Peer;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Switch;
@@ -45,7 +45,7 @@ public record SiteCheck(SiteRules rules, ObjectServer objects, PublicAddresses a
             if (site.redirectAll() == null) {
                 Visit visit = new Visit(
                         new RequestHead("GET", "/", 1, Headers.EMPTY, 0, false, false),
-                        new Peer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), "1.3"),
+                        new ClientInfo(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), "1.3"),
                         "",
                         nowMillis);
                 checkPage("start page", site.indexSuffix(), visit, bucket, switches)

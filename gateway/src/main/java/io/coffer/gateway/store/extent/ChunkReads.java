@@ -35,8 +35,8 @@ final class ChunkReads {
     }
 
     /** A race of reads of one range from several places. */
-    CopyRace race(ChunkRange range) {
-        return new CopyRace((copy, into) -> read(range, copy, into));
+    HedgedRead race(ChunkRange range) {
+        return new HedgedRead((copy, into) -> read(range, copy, into));
     }
 
     /** Fills the buffer and flips it. */

@@ -231,10 +231,10 @@ final class CodedReader {
         PooledBuffer readStraight(BufferPool pool, boolean impatient) throws RequestException, InterruptedException {
             while (!own.isEmpty() && (!impatient || own.getFirst().answers())) {
                 ReadOrder.Copy copy = own.getFirst();
-                try (CopyRace race = reads.race(range)) {
+                try (HedgedRead race = reads.race(range)) {
                     long begun = System.nanoTime();
                     race.start(copy, ChunkReads.acquire(pool, 1).getFirst());
-                    CopyRace.Finish finish = race.await(impatient ? patience() : ChunkReads.READ_TIMEOUT);
+                    HedgedRead.Finish finish = race.await(impatient ? patience() : ChunkReads.READ_TIMEOUT);
                     if (finish == null && impatient && !hedging.tryHedge()) {
                         finish = race.await(UNHEDGED_PATIENCE);
                     }
@@ -254,7 +254,7 @@ final class CodedReader {
             return null;
         }
 
-        private boolean succeeded(CopyRace.Finish finish) {
+        private boolean succeeded(HedgedRead.Finish finish) {
             ChunkException why = finish.failure();
             if (why != null) {
                 failure = ChunkReads.moreHopeful(failure, why);
@@ -297,8 +297,8 @@ final class CodedReader {
 
         /** The same range of other chunks, read side by side. Only a read that ended well is a source, and each slot gives at most one. */
         private final class Sources implements AutoCloseable {
-            private final List<CopyRace.Finish> read = new ArrayList<>();
-            private final CopyRace race = reads.race(range);
+            private final List<HedgedRead.Finish> read = new ArrayList<>();
+            private final HedgedRead race = reads.race(range);
             private final List<ReadOrder.Copy> untried = new ArrayList<>(order);
             private final List<ReadOrder.Copy> running = new ArrayList<>();
             private final Deque<PooledBuffer> free = new ArrayDeque<>();
@@ -317,7 +317,7 @@ final class CodedReader {
                         return false;
                     }
                     boolean mayHedge = untried().anyMatch(ReadOrder.Copy::answers);
-                    CopyRace.Finish finish = race.await(mayHedge ? patience() : ChunkReads.READ_TIMEOUT);
+                    HedgedRead.Finish finish = race.await(mayHedge ? patience() : ChunkReads.READ_TIMEOUT);
                     if (finish != null) {
                         ended(finish);
                     } else if (!mayHedge || System.nanoTime() - begun > ChunkReads.READ_TIMEOUT.toNanos()) {
@@ -366,7 +366,7 @@ final class CodedReader {
                 }
             }
 
-            private void ended(CopyRace.Finish finish) {
+            private void ended(HedgedRead.Finish finish) {
                 running.remove(finish.copy());
                 if (succeeded(finish)) {
                     read.add(finish);

@@ -78,7 +78,7 @@ final class CopyReader {
 
     private PooledBuffer race(ChunkRange range, List<ReadOrder.Copy> order)
             throws ChunkException, RequestException, InterruptedException {
-        try (CopyRace race = reads.race(range)) {
+        try (HedgedRead race = reads.race(range)) {
             int next = 1;
             int running = 1;
             race.start(order.getFirst(), ChunkReads.acquire(buffers, 1).getFirst());
@@ -86,7 +86,7 @@ final class CopyReader {
             ChunkException last = null;
             while (true) {
                 boolean mayHedge = !hedged && next < order.size();
-                CopyRace.Finish finish = race.await(mayHedge ? hedging.delay() : ChunkReads.READ_TIMEOUT);
+                HedgedRead.Finish finish = race.await(mayHedge ? hedging.delay() : ChunkReads.READ_TIMEOUT);
                 if (finish == null) {
                     if (!mayHedge) {
                         throw ChunkReads.timedOut();

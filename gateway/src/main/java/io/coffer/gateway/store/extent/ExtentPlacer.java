@@ -43,7 +43,7 @@ public final class ExtentPlacer {
     private final DegradedWrites degraded;
     private final InstantSource clock;
     private final Supplier<RandomGenerator> random;
-    private final KeptBytes kept = new KeptBytes();
+    private final RetryBudget kept = new RetryBudget();
     private final AtomicLong turns = new AtomicLong();
     private final LongAdder moves = new LongAdder();
     private volatile VolumePlacement placement = new VolumePlacement(ClusterMap.EMPTY);
@@ -79,7 +79,7 @@ public final class ExtentPlacer {
         return moves.sum();
     }
 
-    KeptBytes kept() {
+    RetryBudget kept() {
         return kept;
     }
 
@@ -91,7 +91,7 @@ public final class ExtentPlacer {
      */
     ExtentWriter open(Destination destination, long length, Set<VolumeId> refused)
             throws ChunkException, RequestException {
-        Patience patience = new Patience();
+        RetryWindow patience = new RetryWindow();
         while (true) {
             Set<VolumeId> tried = new HashSet<>(refused);
             try {

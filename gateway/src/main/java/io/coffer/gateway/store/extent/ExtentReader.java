@@ -42,7 +42,7 @@ public final class ExtentReader {
      * @throws RequestException SlowDown when no buffer is free
      */
     public PooledBuffer read(ExtentRange range) throws ChunkException, RequestException {
-        Patience patience = new Patience();
+        RetryWindow patience = new RetryWindow();
         ExtentSlice slice = range.of();
         ClusterMap map = places.maps().get();
         Volume volume = map.volumes().get(slice.volume());

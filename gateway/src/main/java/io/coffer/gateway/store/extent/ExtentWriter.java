@@ -67,7 +67,7 @@ final class ExtentWriter implements AutoCloseable {
     /** By member index for a code; one for all copies. */
     private final List<BlockChecksums> checksums;
 
-    private final Laggards laggards;
+    private final SlowMemberDetector laggards;
 
     /** By member index; null once the member has failed, as is its commit. */
     private final List<@Nullable ChunkWriter> writers = new ArrayList<>();
@@ -96,7 +96,7 @@ final class ExtentWriter implements AutoCloseable {
         this.checksums = Stream.generate(BlockChecksums::new)
                 .limit(encoder == null ? 1 : volume.members().size())
                 .toList();
-        this.laggards = new Laggards(volume.members().size());
+        this.laggards = new SlowMemberDetector(volume.members().size());
         this.volume = volume;
         this.extent = extent;
         this.places = places;

@@ -53,7 +53,7 @@ public final class PlacedExtent implements AutoCloseable {
         this.length = length;
         this.seal = seal;
         this.writer = placer.open(destination, length, refused);
-        int bytes = (int) Math.min(length, KeptBytes.PER_EXTENT);
+        int bytes = (int) Math.min(length, RetryBudget.PER_EXTENT);
         if (isOnSeveralNodes(writer.volume()) && placer.kept().tryReserve(bytes)) {
             kept = ByteBuffer.allocate(bytes);
         }

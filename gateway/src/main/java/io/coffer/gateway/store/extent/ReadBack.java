@@ -25,7 +25,7 @@ final class ReadBack {
      */
     static void of(ChunkPlaces places, Volume volume, ExtentId extent, long length, ExtentReader.Pieces pieces)
             throws ChunkException {
-        Agreement agreement = new Agreement(volume.scheme(), length);
+        CellComparison agreement = new CellComparison(volume.scheme(), length);
         long chunkLength = agreement.chunkLength();
         SortedMap<Integer, ByteBuffer> cells = new TreeMap<>();
         long left = length;

@@ -21,7 +21,7 @@ public final class BucketCache {
     /** About half a kilobyte each. */
     private static final int MAX_REMEMBERED = 10_000;
 
-    private final BucketQuestions questions;
+    private final BucketLookups questions;
     private final OwnerTenants owners;
     private final InstantSource clock;
 
@@ -31,7 +31,7 @@ public final class BucketCache {
     private record Seen(Bucket bucket, long askedMillis) {}
 
     public BucketCache(MetadataService metadata, InstantSource clock) {
-        this.questions = new BucketQuestions(metadata);
+        this.questions = new BucketLookups(metadata);
         this.owners = new OwnerTenants(metadata, clock);
         this.clock = clock;
     }

@@ -324,7 +324,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
                 // A bucket group reaches the cluster's version a moment after the system group.
                 boolean catchingUp = e.refusal() == Refusal.VERSION_TOO_LOW && !group.isSystem();
                 if (!catchingUp || left.minus(pause).isNegative()) {
-                    throw e.refusal() == Refusal.NO_SPACE && client.isOfOneProcess() ? e.asPermanent() : e;
+                    throw e.refusal() == Refusal.NO_SPACE && client.isSingleNode() ? e.asPermanent() : e;
                 }
             } catch (MetadataUnavailableException e) {
                 boolean late = left.minus(pause).isNegative();

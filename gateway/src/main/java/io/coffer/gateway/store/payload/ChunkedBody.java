@@ -52,7 +52,7 @@ final class ChunkedBody implements ObjectBody {
     private final @Nullable ChunkSignatures signatures;
     private final AnnouncedTrailers announced;
 
-    private final LineBuffer line = new LineBuffer(Limits.MAX_CHUNK_LINE_BYTES);
+    private final LineBuffer line = new LineBuffer(FramingLimits.MAX_CHUNK_LINE_BYTES);
     private final Map<String, String> trailers = new LinkedHashMap<>();
     private final StringBuilder signedTrailer = new StringBuilder();
 
@@ -231,7 +231,7 @@ final class ChunkedBody implements ObjectBody {
         line.clear();
         trailerBytes += text.length();
         int colon = text.indexOf(':');
-        if (colon <= 0 || trailerSigned || trailerBytes > Limits.MAX_TRAILER_BYTES || hasControls(text)) {
+        if (colon <= 0 || trailerSigned || trailerBytes > FramingLimits.MAX_TRAILER_BYTES || hasControls(text)) {
             throw new RequestException(RequestError.MALFORMED_TRAILER);
         }
         String name = text.substring(0, colon).toLowerCase(Locale.ROOT);

@@ -8,8 +8,8 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.UriEncoding;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.Peer;
 import io.coffer.gateway.core.policy.Rights;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.payload.PayloadCheck;
@@ -89,7 +89,7 @@ public final class AuthFixture {
     public static Request sentBy(
             Identity who,
             long nowMillis,
-            Peer peer,
+            ClientInfo peer,
             String method,
             Target target,
             QueryParameters query,

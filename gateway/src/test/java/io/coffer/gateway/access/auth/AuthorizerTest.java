@@ -17,8 +17,8 @@ import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.Peer;
 import io.coffer.gateway.core.sender.Identity;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -50,7 +50,7 @@ final class AuthorizerTest {
         return AuthFixture.sentBy(
                 identity,
                 AuthFixture.NOW,
-                new Peer(new InetSocketAddress("192.0.2.7", 1234), null),
+                new ClientInfo(new InetSocketAddress("192.0.2.7", 1234), null),
                 "GET",
                 KEY,
                 query,

@@ -23,8 +23,8 @@ import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.acl.AclMode;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.Peer;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Switch;
@@ -50,7 +50,7 @@ public final class PrivilegeMatrix {
                     AuthFixture.sentBy(
                             who.identity(),
                             0,
-                            new Peer(new InetSocketAddress("192.0.2.7", 1234), null),
+                            new ClientInfo(new InetSocketAddress("192.0.2.7", 1234), null),
                             "GET",
                             new Target.Service(),
                             QueryParameters.EMPTY,

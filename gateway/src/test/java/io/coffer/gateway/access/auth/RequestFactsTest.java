@@ -24,8 +24,8 @@ import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.Peer;
 import io.coffer.gateway.core.sender.Identity;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -93,7 +93,7 @@ final class RequestFactsTest {
                 AuthFixture.sentBy(
                         identity,
                         NOW,
-                        new Peer(new InetSocketAddress("192.0.2.7", 1), "1.3"),
+                        new ClientInfo(new InetSocketAddress("192.0.2.7", 1), "1.3"),
                         method,
                         target,
                         query(query),
@@ -278,7 +278,7 @@ final class RequestFactsTest {
                 AuthFixture.sentBy(
                         Identity.ANONYMOUS,
                         NOW,
-                        new Peer(new InetSocketAddress(linkLocal, 1), null),
+                        new ClientInfo(new InetSocketAddress(linkLocal, 1), null),
                         "GET",
                         target,
                         query(""),

@@ -23,8 +23,8 @@ import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.Peer;
 import io.coffer.gateway.core.policy.IdentityPolicy;
 import io.coffer.gateway.core.policy.Principal;
 import io.coffer.gateway.core.policy.Rights;
@@ -337,7 +337,7 @@ public final class UserPrivilegeMatrix {
         return AuthFixture.sentBy(
                 new Identity.Signed(account, "KEY", principal, rights),
                 0,
-                new Peer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1234), null),
+                new ClientInfo(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1234), null),
                 "GET",
                 target,
                 QueryParameters.EMPTY,

@@ -23,8 +23,8 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.Peer;
 import io.coffer.gateway.core.policy.Evaluator;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.SwitchSource;
@@ -49,7 +49,7 @@ abstract class IdentityFixture {
             "{\"Version\":\"2012-10-17\",\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"s3:GetObject\",\"Resource\":\"*\"}}";
     static final String TRUST =
             "{\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"sts:AssumeRole\",\"Principal\":{\"AWS\":\"*\"}}}";
-    static final Peer PEER = new Peer(new InetSocketAddress("127.0.0.1", 1), null);
+    static final ClientInfo PEER = new ClientInfo(new InetSocketAddress("127.0.0.1", 1), null);
     static final Caller OPERATOR = Caller.GATEWAY;
 
     long now = 1_700_000_000_000L;

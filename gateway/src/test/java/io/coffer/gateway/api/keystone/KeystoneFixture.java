@@ -21,10 +21,10 @@ import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.Peer;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.metaserver.memory.MemoryMetadata;
@@ -125,8 +125,8 @@ final class KeystoneFixture implements AutoCloseable {
         FakeExchange exchange =
                 new FakeExchange(method, target, all, body.replace('\'', '"').getBytes(StandardCharsets.UTF_8)) {
                     @Override
-                    public Peer peer() {
-                        return new Peer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), null);
+                    public ClientInfo peer() {
+                        return new ClientInfo(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), null);
                     }
                 };
         handler.handle(exchange);

@@ -25,8 +25,8 @@ import io.coffer.gateway.access.share.Shares;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.Peer;
 import io.coffer.gateway.core.switches.TestSwitches;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -181,8 +181,8 @@ final class MinioFixture implements AutoCloseable {
             }
             return new FakeExchange(parts[0], target, headers, body) {
                 @Override
-                public Peer peer() {
-                    return new Peer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), null);
+                public ClientInfo peer() {
+                    return new ClientInfo(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), null);
                 }
             };
         }

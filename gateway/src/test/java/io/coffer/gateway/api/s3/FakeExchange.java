@@ -2,9 +2,9 @@ package io.coffer.gateway.api.s3;
 
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.gateway.core.http.BodyTransfer;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.Peer;
 import io.coffer.gateway.core.http.RequestBody;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.http.ResponseHead;
@@ -76,8 +76,8 @@ public class FakeExchange implements Exchange {
     }
 
     @Override
-    public Peer peer() {
-        return new Peer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), null);
+    public ClientInfo peer() {
+        return new ClientInfo(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), null);
     }
 
     @Override

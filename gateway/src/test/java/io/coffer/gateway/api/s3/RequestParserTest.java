@@ -11,8 +11,8 @@ import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.Hosts;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.Peer;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.payload.PayloadCheck;
 import java.net.InetSocketAddress;
@@ -172,7 +172,7 @@ final class RequestParserTest {
         Request known = parsed.authenticated(
                 "id",
                 new Authentication(Identity.ANONYMOUS, PayloadCheck.UNSIGNED, parsed.headers()),
-                new Peer(InetSocketAddress.createUnresolved("client", 1), null),
+                new ClientInfo(InetSocketAddress.createUnresolved("client", 1), null),
                 0);
         assertThatThrownBy(known::permit).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(known.withKey("other")::identity).isInstanceOf(IllegalStateException.class);

@@ -23,8 +23,8 @@ import io.coffer.gateway.api.s3.S3Settings;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.UriEncoding;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.Peer;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.store.kms.LocalRootKey;
@@ -239,8 +239,8 @@ abstract class DeliveryFixture {
                 .build();
         FakeExchange exchange = new FakeExchange(method, target, all, new byte[0]) {
             @Override
-            public Peer peer() {
-                return new Peer(new InetSocketAddress(InetAddress.ofLiteral(visitor), 1), tls);
+            public ClientInfo peer() {
+                return new ClientInfo(new InetSocketAddress(InetAddress.ofLiteral(visitor), 1), tls);
             }
         };
         other.s3().handle(exchange);

@@ -16,16 +16,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ForwardingProxiesTest {
     private static final String CONNECTED = InetAddress.getLoopbackAddress().getHostAddress();
 
-    private static Peer seen(ForwardedHeader header, List<String> proxies, String... headers) {
+    private static ClientInfo seen(ForwardedHeader header, List<String> proxies, String... headers) {
         Set<InetAddress> named = proxies.stream().map(InetAddress::ofLiteral).collect(Collectors.toSet());
-        List<Peer> peers = new ArrayList<>();
+        List<ClientInfo> peers = new ArrayList<>();
         new ForwardingProxies(named::contains, header)
                 .before(exchange -> peers.add(exchange.peer()))
                 .handle(new FakeExchange("GET", "/", Headers.of(headers), new byte[0]));
         return peers.getFirst();
     }
 
-    private static void assertVisitor(Peer peer, String address, boolean secure) {
+    private static void assertVisitor(ClientInfo peer, String address, boolean secure) {
         assertThat(peer.address().getAddress()).isEqualTo(InetAddress.ofLiteral(address));
         assertThat(peer.secure()).isEqualTo(secure);
     }
@@ -46,7 +46,7 @@ final class ForwardingProxiesTest {
                 "[::1 | http | 0.0.0.0 | false",
             })
     void theVisitorIsTheLastAddressThatIsNoNamedProxy(String chain, String schemes, String address, boolean secure) {
-        Peer peer = seen(
+        ClientInfo peer = seen(
                 ForwardedHeader.X_FORWARDED_FOR,
                 List.of(CONNECTED, "10.0.0.2"),
                 "X-Forwarded-For",
@@ -71,7 +71,7 @@ final class ForwardingProxiesTest {
                 "for=_hidden | 0.0.0.0 | false",
             })
     void theStandardHeaderIsReadInTheSameWay(String forwarded, String address, boolean secure) {
-        Peer peer = seen(
+        ClientInfo peer = seen(
                 ForwardedHeader.FORWARDED,
                 List.of(CONNECTED, "10.0.0.2"),
                 "Forwarded",
@@ -83,7 +83,7 @@ final class ForwardingProxiesTest {
 
     @Test
     void aProxyMayAppendALineOfItsOwn() {
-        Peer peer = seen(
+        ClientInfo peer = seen(
                 ForwardedHeader.X_FORWARDED_FOR,
                 List.of(CONNECTED),
                 "X-Forwarded-For",

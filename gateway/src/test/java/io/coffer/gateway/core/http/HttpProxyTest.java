@@ -24,7 +24,7 @@ class HttpProxyTest {
 
     /** Answers with the client's address, port and TLS. */
     private static final ExchangeHandler WHO = exchange -> {
-        Peer peer = exchange.peer();
+        ClientInfo peer = exchange.peer();
         Handlers.respond(
                 exchange,
                 200,

@@ -174,7 +174,8 @@ class HttpRefusalTest {
 
     @Test
     void plainHttpOnTheTlsPortIsRefused() throws Exception {
-        TlsIdentity identity = SelfMadeCertificate.make(java.util.List.of("localhost"), RunningServer.CLOCK.instant());
+        TlsIdentity identity =
+                SelfSignedCertificate.make(java.util.List.of("localhost"), RunningServer.CLOCK.instant());
         try (RunningServer server = RunningServer.of(
                         HttpLimits.DEFAULT, java.util.Optional.of(identity), Handlers.ECHO, Transport.best());
                 RawClient client = server.connect()) {

@@ -69,7 +69,7 @@ import org.junit.jupiter.api.Test;
 class VerifierTest {
     private static final AccountId OWNER = new AccountId("000000000001");
     private static final GroupId GROUP = GroupId.ONLY_BUCKETS;
-    private static final Scope EVERYTHING = new Scope("", "", false);
+    private static final VerifyScope EVERYTHING = new VerifyScope("", "", false);
     private static final int TWO_ROWS = 2 * Striping.CELL_BYTES + 1001;
 
     @AutoClose
@@ -128,7 +128,7 @@ class VerifierTest {
         for (boolean quick : List.of(false, true)) {
             store.bytesRead.reset();
             store.reported.clear();
-            assertThat(verify(new Scope("bucket", "", quick))).hasSize(15).allSatisfy(affected -> {
+            assertThat(verify(new VerifyScope("bucket", "", quick))).hasSize(15).allSatisfy(affected -> {
                 int mask = Integer.parseInt(affected.subject().key());
                 ExtentHealth health = affected.damage().worst();
                 assertThat(health.spare()).isEqualTo(2 - Integer.bitCount(mask));
@@ -216,7 +216,7 @@ class VerifierTest {
         List.of(0, 3, 4, 5).forEach(i -> remove(slices.get(i), 1));
         List.of(0, 1, 2).forEach(index -> remove(slices.get(2), index));
 
-        assertThat(verify(new Scope("bucket", "in/", false)))
+        assertThat(verify(new VerifyScope("bucket", "in/", false)))
                 .extracting(
                         a -> a.subject().version(),
                         a -> a.subject().part(),
@@ -316,7 +316,7 @@ class VerifierTest {
                         tuple(DiskFinding.Kind.MISPLACED, disk.toString(), 30L));
     }
 
-    private List<Report.Affected> verify(Scope scope) throws RequestException {
+    private List<Report.Affected> verify(VerifyScope scope) throws RequestException {
         Verifier verifier = new Verifier(
                 metadata,
                 new ClusterMapCache(metadata, InstantSource.system()),

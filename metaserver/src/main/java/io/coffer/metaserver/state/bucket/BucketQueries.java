@@ -14,7 +14,7 @@ import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.bucket.Purge;
 import io.coffer.common.metadata.bucket.PurgesReply;
 import io.coffer.common.metadata.bucket.UsageReply;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
@@ -58,7 +58,7 @@ public final class BucketQueries {
 
     /** In the order of folded names, to which prefix and start are compared. */
     private static Reply buckets(Reader reader, BucketQuery.ListBuckets q) throws RefusedException {
-        if (q.limit() < 0 || q.limit() > Limits.MAX_BUCKETS_PAGE) {
+        if (q.limit() < 0 || q.limit() > StateLimits.MAX_BUCKETS_PAGE) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "a page of " + q.limit());
         }
         AccountId owner = q.owner();
@@ -112,7 +112,7 @@ public final class BucketQueries {
 
     private static void addPurges(Reader reader, boolean ended, List<Purge> purges) {
         try (Rows<StoredPurge> rows = reader.scanPrefix(BucketRows.PURGES, Keys.letter('p'))) {
-            for (; rows.valid() && purges.size() < Limits.MAX_PURGES; rows.next()) {
+            for (; rows.valid() && purges.size() < StateLimits.MAX_PURGES; rows.next()) {
                 StoredPurge purge = rows.value();
                 if (purge.ended() != ended) {
                     continue;

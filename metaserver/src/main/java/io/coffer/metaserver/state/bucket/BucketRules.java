@@ -17,8 +17,8 @@ import io.coffer.common.metadata.bucket.BucketCommand.FinishBucketDeletion;
 import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.BucketReply;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.account.AccountRules;
 import io.coffer.metaserver.state.account.StoredAccount;
 import io.coffer.metaserver.state.cluster.Allocators;
@@ -65,7 +65,7 @@ public final class BucketRules {
         if (existing != null) {
             return createAgain(tx, existing, c, policy);
         }
-        if (owner.buckets() >= Limits.MAX_BUCKETS_PER_ACCOUNT) {
+        if (owner.buckets() >= StateLimits.MAX_BUCKETS_PER_ACCOUNT) {
             throw new RefusedException(Refusal.TOO_MANY_BUCKETS);
         }
         Allocators ids = Allocators.read(tx).nextBucket();

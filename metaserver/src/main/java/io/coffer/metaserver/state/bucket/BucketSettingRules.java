@@ -14,7 +14,7 @@ import io.coffer.common.metadata.bucket.BucketSettings;
 import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.common.metadata.bucket.Versioning;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Transaction;
 
 /**
@@ -69,7 +69,7 @@ final class BucketSettingRules {
             tx.delete(BucketRows.BUCKET_DOCUMENTS, row);
             return put(tx, stored, settings.withDocument(c.kind(), false));
         }
-        if (c.content().remaining() > Limits.MAX_BUCKET_DOCUMENT_BYTES) {
+        if (c.content().remaining() > StateLimits.MAX_BUCKET_DOCUMENT_BYTES) {
             throw new RefusedException(
                     Refusal.INVALID_ARGUMENT, "a document of " + c.content().remaining() + " bytes");
         }

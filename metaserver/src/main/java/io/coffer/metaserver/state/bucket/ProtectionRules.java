@@ -8,7 +8,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DefaultPoliciesReply;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.account.AccountRows;
 import io.coffer.metaserver.state.account.AccountRules;
 import io.coffer.metaserver.state.account.StoredAccount;
@@ -47,9 +47,10 @@ public final class ProtectionRules {
         if (existing.isPresent() && !existing.get().equals(policy)) {
             throw new RefusedException(Refusal.POLICY_EXISTS, policy.name());
         }
-        if (existing.isEmpty() && defined(tx) >= Limits.MAX_POLICIES) {
+        if (existing.isEmpty() && defined(tx) >= StateLimits.MAX_POLICIES) {
             throw new RefusedException(
-                    Refusal.INVALID_ARGUMENT, "a cluster has at most " + Limits.MAX_POLICIES + " protection policies");
+                    Refusal.INVALID_ARGUMENT,
+                    "a cluster has at most " + StateLimits.MAX_POLICIES + " protection policies");
         }
         MapRows.put(tx, ClusterRows.POLICIES, ClusterRows.policy(policy.name()), policy);
     }

@@ -8,8 +8,8 @@ import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.ClusterCommand.InitializeCluster;
 import io.coffer.common.metadata.cluster.ClusterCommand.SetDocument;
 import io.coffer.common.metadata.cluster.DocumentReply;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Transaction;
 
 /** The cluster's name and its named values. */
@@ -38,7 +38,7 @@ public final class ClusterRules {
     }
 
     static Reply setDocument(Transaction tx, SetDocument c) throws RefusedException {
-        if (c.name().isEmpty() || c.value().remaining() > Limits.MAX_DOCUMENT_BYTES) {
+        if (c.name().isEmpty() || c.value().remaining() > StateLimits.MAX_DOCUMENT_BYTES) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "a value needs a name, and has bounds");
         }
         DocumentReply existing = tx.get(ClusterRows.DOCUMENTS, ClusterRows.document(c.name()));

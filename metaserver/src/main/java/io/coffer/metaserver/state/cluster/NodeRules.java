@@ -21,8 +21,8 @@ import io.coffer.common.metadata.cluster.NodeCommand.SetGroup;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroupBehind;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeDraining;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeState;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 import java.util.List;
@@ -142,7 +142,8 @@ public final class NodeRules {
         return report == null || sequence < report.sequence()
                 ? Member.BEHIND_FROM_THE_START
                 : Math.max(
-                        Member.BEHIND_FROM_THE_START, report.reportedMillis() - Limits.DISK_REPORT_MARGIN.toMillis());
+                        Member.BEHIND_FROM_THE_START,
+                        report.reportedMillis() - StateLimits.DISK_REPORT_MARGIN.toMillis());
     }
 
     static Reply reportDisk(Transaction tx, Stamp stamp, ReportDisk c) throws RefusedException {

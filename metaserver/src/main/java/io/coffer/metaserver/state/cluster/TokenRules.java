@@ -7,8 +7,8 @@ import io.coffer.common.metadata.cluster.ClusterCommand.CreateToken;
 import io.coffer.common.metadata.cluster.ClusterCommand.DeleteToken;
 import io.coffer.common.metadata.cluster.ClusterCommand.RedeemToken;
 import io.coffer.common.metadata.cluster.JoinToken;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
@@ -34,7 +34,7 @@ final class TokenRules {
                 left--;
             }
         }
-        if (left >= Limits.MAX_TOKENS || tx.get(ClusterRows.TOKENS, ClusterRows.token(c.id())) != null) {
+        if (left >= StateLimits.MAX_TOKENS || tx.get(ClusterRows.TOKENS, ClusterRows.token(c.id())) != null) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "too many tokens, or one of that id");
         }
         tx.put(

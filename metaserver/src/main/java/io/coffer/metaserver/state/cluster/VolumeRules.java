@@ -18,8 +18,8 @@ import io.coffer.common.metadata.cluster.VolumeCommand.MarkBehind;
 import io.coffer.common.metadata.cluster.VolumeCommand.MemberCaughtUp;
 import io.coffer.common.metadata.cluster.VolumeCommand.UpdateVolume;
 import io.coffer.common.metadata.cluster.VolumeReply;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
@@ -173,7 +173,7 @@ public final class VolumeRules {
     }
 
     static Reply markBehind(Transaction tx, MarkBehind c) throws RefusedException {
-        if (c.missed().size() > Limits.MAX_MISSED_WRITES) {
+        if (c.missed().size() > StateLimits.MAX_MISSED_WRITES) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, c.missed().size() + " missed writes");
         }
         Set<VolumeId> stale = new LinkedHashSet<>();

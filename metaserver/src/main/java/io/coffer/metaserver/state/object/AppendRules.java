@@ -12,9 +12,9 @@ import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ObjectCommand.AppendObject;
 import io.coffer.common.metadata.object.StoredChecksum;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
-import io.coffer.metaserver.state.bucket.Scope;
+import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
@@ -36,7 +36,7 @@ final class AppendRules {
     }
 
     Reply append(Transaction tx, Stamp stamp, AppendObject c) throws RefusedException {
-        Scope scope = Scope.enter(tx, stamp, c.partition(), c.key());
+        PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition(), c.key());
         for (StoredChecksum checksum : c.checksums()) {
             ObjectRules.checkChecksum(checksum);
         }
@@ -64,7 +64,7 @@ final class AppendRules {
                 version.checksum());
     }
 
-    private static StoredVersion first(Scope scope, AppendObject c, Content added) throws RefusedException {
+    private static StoredVersion first(PartitionScope scope, AppendObject c, Content added) throws RefusedException {
         return new StoredVersion(
                 scope.stamp().tick(),
                 scope.versioning(c.versioning()) != Versioning.ENABLED,
@@ -78,14 +78,14 @@ final class AppendRules {
                 added);
     }
 
-    private static StoredVersion longer(Scope scope, AppendObject c, StoredVersion current, Content.Runs added)
+    private static StoredVersion longer(PartitionScope scope, AppendObject c, StoredVersion current, Content.Runs added)
             throws RefusedException {
         requireFitting(c, current);
         int parts = ChainRules.parts(current) + 1;
-        if (parts > Limits.MAX_PARTS) {
+        if (parts > StateLimits.MAX_PARTS) {
             throw new RefusedException(Refusal.TOO_MANY_PARTS);
         }
-        if (c.size() > Limits.MAX_OBJECT_BYTES - current.size()) {
+        if (c.size() > StateLimits.MAX_OBJECT_BYTES - current.size()) {
             throw new RefusedException(Refusal.ENTITY_TOO_LARGE);
         }
         return new StoredVersion(

@@ -3,8 +3,8 @@ package io.coffer.metaserver.state.object;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.metaserver.state.InvariantViolation;
-import io.coffer.metaserver.state.Limits;
-import io.coffer.metaserver.state.bucket.Scope;
+import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.state.content.ContentRows;
@@ -37,13 +37,13 @@ public final class ChainRules {
     }
 
     /** A version's bytes and more behind them. The chain it ends goes on; of one that goes on already, the pieces are shared. */
-    static Content.Chain append(Scope scope, StoredVersion version, Content.Runs added, int parts)
+    static Content.Chain append(PartitionScope scope, StoredVersion version, Content.Runs added, int parts)
             throws RefusedException {
         return from(scope, version.content()).add(added, added.length()).build(parts);
     }
 
     /** The bytes of several versions, in order; of one version the same one may follow. */
-    static Content compose(Scope scope, List<StoredVersion> sources, int parts) throws RefusedException {
+    static Content compose(PartitionScope scope, List<StoredVersion> sources, int parts) throws RefusedException {
         Builder builder = from(scope, sources.getFirst().content());
         for (StoredVersion source : sources.subList(1, sources.size())) {
             builder.share(source.content());
@@ -51,7 +51,7 @@ public final class ChainRules {
         return builder.end == 0 ? Content.EMPTY : builder.build(parts);
     }
 
-    private static Builder from(Scope scope, Content content) throws RefusedException {
+    private static Builder from(PartitionScope scope, Content content) throws RefusedException {
         return content instanceof Content.Chain chain && pieceBehind(scope.tx(), chain) == null
                 ? new Builder(scope, chain.id(), chain.length())
                 : new Builder(scope, scope.stamp().tick(), 0).share(content);
@@ -66,12 +66,12 @@ public final class ChainRules {
 
     /** Puts piece behind piece. */
     static final class Builder {
-        private final Scope scope;
+        private final PartitionScope scope;
         private final long chain;
         private long end;
         private int runs;
 
-        private Builder(Scope scope, long chain, long end) {
+        private Builder(PartitionScope scope, long chain, long end) {
             this.scope = scope;
             this.chain = chain;
             this.end = end;
@@ -88,8 +88,8 @@ public final class ChainRules {
             if (content instanceof Content.Runs(var shared)) {
                 runs += shared.size();
             }
-            if (runs > Limits.MAX_RUNS) {
-                throw new RefusedException(Refusal.TOO_MANY_PARTS, "more than " + Limits.MAX_RUNS + " runs");
+            if (runs > StateLimits.MAX_RUNS) {
+                throw new RefusedException(Refusal.TOO_MANY_PARTS, "more than " + StateLimits.MAX_RUNS + " runs");
             }
             return add(ContentRules.share(scope, content), ContentReader.length(scope.tx(), content));
         }

@@ -10,9 +10,9 @@ import io.coffer.common.metadata.object.ComposeSource;
 import io.coffer.common.metadata.object.ObjectCommand.ComposeObject;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.VersionSelector;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
-import io.coffer.metaserver.state.bucket.Scope;
+import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +23,8 @@ final class ComposeRules {
     private ComposeRules() {}
 
     static Reply compose(Transaction tx, Stamp stamp, ComposeObject c) throws RefusedException {
-        Scope scope = Scope.enter(tx, stamp, c.partition(), c.key());
-        if (c.sources().isEmpty() || c.sources().size() > Limits.MAX_SOURCES) {
+        PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition(), c.key());
+        if (c.sources().isEmpty() || c.sources().size() > StateLimits.MAX_SOURCES) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, c.sources().size() + " sources");
         }
         LockRules.requirePossible(scope, c.attributes().lock());
@@ -55,7 +55,7 @@ final class ComposeRules {
                 version.checksum());
     }
 
-    private static StoredVersion find(Scope scope, ComposeSource source) throws RefusedException {
+    private static StoredVersion find(PartitionScope scope, ComposeSource source) throws RefusedException {
         scope.checkKey(source.key());
         StoredVersion version = new KeyVersions(scope, source.key()).find(source.version());
         if (version == null || version.deleteMarker()) {
@@ -83,11 +83,11 @@ final class ComposeRules {
                 throw new RefusedException(
                         Refusal.INVALID_APPEND, "An object is encrypted in another way than what is to be composed.");
             }
-            if (source.size() > Limits.MAX_OBJECT_BYTES - size) {
+            if (source.size() > StateLimits.MAX_OBJECT_BYTES - size) {
                 throw new RefusedException(Refusal.ENTITY_TOO_LARGE);
             }
             parts += Math.max(1, ChainRules.parts(source));
-            if (parts > Limits.MAX_PARTS) {
+            if (parts > StateLimits.MAX_PARTS) {
                 throw new RefusedException(Refusal.TOO_MANY_PARTS);
             }
             size += source.size();

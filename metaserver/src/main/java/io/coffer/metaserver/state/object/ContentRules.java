@@ -10,9 +10,9 @@ import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.metaserver.state.InvariantViolation;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
-import io.coffer.metaserver.state.bucket.Scope;
+import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.state.content.ContentRows;
@@ -42,7 +42,7 @@ import java.util.List;
 public final class ContentRules {
     /** To tell what has too many runs from what has as many as may be. */
     private static final ContentReader.Bounds ONE_TOO_MANY =
-            new ContentReader.Bounds(Limits.MAX_RUNS + 1, Long.MAX_VALUE);
+            new ContentReader.Bounds(StateLimits.MAX_RUNS + 1, Long.MAX_VALUE);
 
     private final GroupId self;
 
@@ -56,7 +56,7 @@ public final class ContentRules {
      * @param size what the command says they are
      * @param whole whether an assembled source may be shared as it is, by a version
      */
-    public Content take(Scope scope, Payload payload, long size, boolean whole) throws RefusedException {
+    public Content take(PartitionScope scope, Payload payload, long size, boolean whole) throws RefusedException {
         Content content = switch (payload) {
             case Payload.Inline inline -> takeInline(scope, inline, size);
             case Payload.Extents extents -> takeExtents(scope, extents.slices());
@@ -72,9 +72,9 @@ public final class ContentRules {
     }
 
     /** @param size of the bytes themselves: encrypted ones have their tags behind them */
-    private static Content takeInline(Scope scope, Payload.Inline inline, long size) throws RefusedException {
+    private static Content takeInline(PartitionScope scope, Payload.Inline inline, long size) throws RefusedException {
         ByteBuffer bytes = inline.bytes();
-        if (bytes.remaining() > Limits.MAX_INLINE_BYTES) {
+        if (bytes.remaining() > StateLimits.MAX_INLINE_BYTES) {
             throw new RefusedException(Refusal.ENTITY_TOO_LARGE);
         }
         if (inline.seal().isNone()) {
@@ -89,14 +89,14 @@ public final class ContentRules {
         return new Content.Runs(List.of(putInline(scope, new DataRun.InlineRun(bytes, 0, (int) size, inline.seal()))));
     }
 
-    private static StoredRun putInline(Scope scope, DataRun.InlineRun run) {
+    private static StoredRun putInline(PartitionScope scope, DataRun.InlineRun run) {
         long id = scope.stamp().tick();
         ByteBuffer bytes = run.bytes();
         scope.tx().put(ContentRows.INLINE, Keys.number(id), bytes);
         return new StoredRun.InlineRow(id, bytes.remaining(), run.offset(), run.size(), run.seal());
     }
 
-    private Content takeExtents(Scope scope, List<ExtentSlice> slices) throws RefusedException {
+    private Content takeExtents(PartitionScope scope, List<ExtentSlice> slices) throws RefusedException {
         checkRuns(slices.size());
         SealFences.admit(scope.tx(), slices);
         List<StoredRun> runs = new ArrayList<>(slices.size());
@@ -119,19 +119,19 @@ public final class ContentRules {
 
     /** EXTENT_TOO_OLD for an extent that may be taken for an orphan soon, and so can't be committed. */
     public static void requireYoung(Stamp stamp, ExtentId extent) throws RefusedException {
-        if (extent.birthMillis() < stamp.nowMillis() - Limits.COMMIT_LIMIT.toMillis()) {
+        if (extent.birthMillis() < stamp.nowMillis() - StateLimits.COMMIT_LIMIT.toMillis()) {
             throw new RefusedException(Refusal.EXTENT_TOO_OLD, extent.toString());
         }
     }
 
     private static void checkRuns(int runs) throws RefusedException {
-        if (runs > Limits.MAX_RUNS) {
-            throw new RefusedException(Refusal.INVALID_ARGUMENT, "more than " + Limits.MAX_RUNS + " runs");
+        if (runs > StateLimits.MAX_RUNS) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "more than " + StateLimits.MAX_RUNS + " runs");
         }
     }
 
-    private static Content share(Scope scope, Payload.Shared shared, boolean whole) throws RefusedException {
-        Scope from = Scope.enter(scope.tx(), scope.stamp(), shared.partition(), shared.key());
+    private static Content share(PartitionScope scope, Payload.Shared shared, boolean whole) throws RefusedException {
+        PartitionScope from = PartitionScope.enter(scope.tx(), scope.stamp(), shared.partition(), shared.key());
         StoredVersion source = new KeyVersions(from, shared.key()).find(new VersionSelector.Exact(shared.version()));
         if (source == null || source.deleteMarker()) {
             throw new RefusedException(Refusal.SOURCE_CHANGED);
@@ -145,7 +145,7 @@ public final class ContentRules {
     }
 
     /** All of it once more. */
-    static Content share(Scope scope, Content content) throws RefusedException {
+    static Content share(PartitionScope scope, Content content) throws RefusedException {
         switch (content) {
             case Content.Assembly assembly -> countAssembly(scope.tx(), assembly.upload(), 1);
             case Content.Chain chain -> ChainRules.count(scope.tx(), chain, 1);
@@ -156,7 +156,7 @@ public final class ContentRules {
         return content;
     }
 
-    private static Content.Runs shareRuns(Scope scope, Content content, long offset, long length)
+    private static Content.Runs shareRuns(PartitionScope scope, Content content, long offset, long length)
             throws RefusedException {
         List<DataRun> found = ContentReader.read(scope.tx(), content, offset, length, ONE_TOO_MANY);
         checkRuns(found.size());
@@ -200,7 +200,7 @@ public final class ContentRules {
     }
 
     /** Gives up a removed version's content: inline bytes at once, since no reader comes back for them; the rest later. */
-    static void retire(Scope scope, String key, StoredVersion version) {
+    static void retire(PartitionScope scope, String key, StoredVersion version) {
         if (Content.isInline(version.content())) {
             deleteInline(scope.tx(), version.content());
             return;
@@ -209,11 +209,11 @@ public final class ContentRules {
                 scope,
                 version.sequence(),
                 new Retired(scope.bucket(), key, version.content()),
-                scope.stamp().nowMillis() + Limits.RETIRE_GRACE.toMillis());
+                scope.stamp().nowMillis() + StateLimits.RETIRE_GRACE.toMillis());
     }
 
     /** Gives up a part's content; nobody reads parts before they are assembled. */
-    public static void retirePart(Scope scope, Content.Runs content) {
+    public static void retirePart(PartitionScope scope, Content.Runs content) {
         if (Content.isInline(content)) {
             deleteInline(scope.tx(), content);
         } else {
@@ -225,7 +225,7 @@ public final class ContentRules {
         }
     }
 
-    private static void retire(Scope scope, long id, Retired retired, long dueMillis) {
+    private static void retire(PartitionScope scope, long id, Retired retired, long dueMillis) {
         scope.tx().put(ContentRows.RETIRED, Keys.number(id), retired);
         ReclaimQueue.add(scope.tx(), new ReleaseTask.RetiredContent(id), dueMillis);
     }

@@ -12,9 +12,9 @@ import io.coffer.common.metadata.object.DeletesReply;
 import io.coffer.common.metadata.object.ObjectCommand.DeleteObject;
 import io.coffer.common.metadata.object.ObjectCommand.DeleteObjects;
 import io.coffer.common.metadata.object.VersionSelector;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
-import io.coffer.metaserver.state.bucket.Scope;
+import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,15 +26,16 @@ final class DeleteRules {
     private DeleteRules() {}
 
     static Reply delete(Transaction tx, Stamp stamp, DeleteObject c) throws RefusedException {
-        Scope scope = Scope.enter(tx, stamp, c.partition(), c.target().key());
+        PartitionScope scope =
+                PartitionScope.enter(tx, stamp, c.partition(), c.target().key());
         return delete(scope, c.target(), scope.versioning(c.versioning()), c.owner());
     }
 
     static Reply deleteAll(Transaction tx, Stamp stamp, DeleteObjects c) throws RefusedException {
-        if (c.targets().size() > Limits.MAX_DELETES) {
-            throw new RefusedException(Refusal.INVALID_ARGUMENT, "more than " + Limits.MAX_DELETES + " deletes");
+        if (c.targets().size() > StateLimits.MAX_DELETES) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "more than " + StateLimits.MAX_DELETES + " deletes");
         }
-        Scope scope = Scope.enter(tx, stamp, c.partition());
+        PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition());
         for (DeleteTarget target : c.targets()) {
             scope.checkKey(target.key());
         }
@@ -52,7 +53,7 @@ final class DeleteRules {
         return new DeletesReply(replies);
     }
 
-    private static DeleteReply delete(Scope scope, DeleteTarget target, Versioning versioning, AccountId owner)
+    private static DeleteReply delete(PartitionScope scope, DeleteTarget target, Versioning versioning, AccountId owner)
             throws RefusedException {
         KeyVersions versions = new KeyVersions(scope, target.key());
         requireStanding(versions, target);
@@ -66,7 +67,7 @@ final class DeleteRules {
 
     /** Removes the current object of an unversioned bucket, or hides it behind a delete marker. */
     static DeleteReply deleteCurrent(
-            Scope scope, String key, Versioning versioning, AccountId owner, boolean bypassGovernance)
+            PartitionScope scope, String key, Versioning versioning, AccountId owner, boolean bypassGovernance)
             throws RefusedException {
         KeyVersions versions = new KeyVersions(scope, key);
         StoredVersion current = versions.current();

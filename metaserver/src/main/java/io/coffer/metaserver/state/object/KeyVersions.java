@@ -2,7 +2,7 @@ package io.coffer.metaserver.state.object;
 
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.object.VersionSelector;
-import io.coffer.metaserver.state.bucket.Scope;
+import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  * newest version is a delete marker, {@code markers} points to it.
  */
 public final class KeyVersions {
-    private final Scope scope;
+    private final PartitionScope scope;
     private final Transaction tx;
     private final String key;
     private final VersionReader reader;
 
-    public KeyVersions(Scope scope, String key) {
+    public KeyVersions(PartitionScope scope, String key) {
         this.scope = scope;
         this.key = key;
         tx = scope.tx();

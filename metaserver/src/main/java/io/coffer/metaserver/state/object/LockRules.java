@@ -7,7 +7,7 @@ import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.common.metadata.object.VersionLock;
-import io.coffer.metaserver.state.bucket.Scope;
+import io.coffer.metaserver.state.bucket.PartitionScope;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +22,7 @@ public final class LockRules {
     private LockRules() {}
 
     /** That a version may be written, or an upload begun, that is to have the lock. */
-    public static void requirePossible(Scope scope, VersionLock asked) throws RefusedException {
+    public static void requirePossible(PartitionScope scope, VersionLock asked) throws RefusedException {
         if (!asked.equals(VersionLock.NONE)) {
             requireLocks(scope);
         }
@@ -32,7 +32,7 @@ public final class LockRules {
     }
 
     /** What a new version is stored with: the lock that was asked for, or the bucket's default. */
-    public static ObjectAttributes ofNew(Scope scope, ObjectAttributes asked) throws RefusedException {
+    public static ObjectAttributes ofNew(PartitionScope scope, ObjectAttributes asked) throws RefusedException {
         VersionLock lock = asked.lock();
         ObjectLock.DefaultRetention standard =
                 scope.partition().settings().lock().defaultRetention();
@@ -58,14 +58,15 @@ public final class LockRules {
         }
     }
 
-    private static void requireFuture(Scope scope, long untilMillis) throws RefusedException {
+    private static void requireFuture(PartitionScope scope, long untilMillis) throws RefusedException {
         if (untilMillis <= scope.stamp().nowMillis()) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "The retain until date must be in the future!");
         }
     }
 
     /** The lock after a change of it. */
-    static VersionLock after(Scope scope, VersionLock now, VersionChange.Retention change) throws RefusedException {
+    static VersionLock after(PartitionScope scope, VersionLock now, VersionChange.Retention change)
+            throws RefusedException {
         requireLocks(scope);
         if (change.mode() != null) {
             requireFuture(scope, change.untilMillis());
@@ -81,14 +82,15 @@ public final class LockRules {
         return prolonged || now.mode() == RetentionMode.GOVERNANCE && change.bypassing();
     }
 
-    static void requireLocks(Scope scope) throws RefusedException {
+    static void requireLocks(PartitionScope scope) throws RefusedException {
         if (!scope.partition().settings().lock().enabled()) {
             throw new RefusedException(Refusal.INVALID_BUCKET_STATE);
         }
     }
 
     /** Called before a version goes, for whatever reason. */
-    static void requireUnlocked(Scope scope, StoredVersion version, boolean bypassing) throws RefusedException {
+    static void requireUnlocked(PartitionScope scope, StoredVersion version, boolean bypassing)
+            throws RefusedException {
         if (version.attributes().lock().forbidsDeletion(scope.stamp().lockMillis(), bypassing)) {
             throw new RefusedException(Refusal.OBJECT_LOCKED);
         }

@@ -12,7 +12,7 @@ import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.RunsReply;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.Partitions;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.content.Content;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class ObjectQueries {
     /** Runs and inline bytes in one answer: a message has room for them. */
     private static final ContentReader.Bounds BOUNDS =
-            new ContentReader.Bounds(Limits.MAX_RUNS, 2L * Limits.MAX_INLINE_BYTES);
+            new ContentReader.Bounds(StateLimits.MAX_RUNS, 2L * StateLimits.MAX_INLINE_BYTES);
 
     private ObjectQueries() {}
 

@@ -9,7 +9,7 @@ import io.coffer.common.metadata.object.ObjectCommand.PutObject;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.metaserver.state.Stamp;
-import io.coffer.metaserver.state.bucket.Scope;
+import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.store.Transaction;
@@ -39,7 +39,7 @@ public final class ObjectRules {
     }
 
     public Reply put(Transaction tx, Stamp stamp, PutObject c) throws RefusedException {
-        Scope scope = Scope.enter(tx, stamp, c.partition(), c.key());
+        PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition(), c.key());
         checkChecksum(c.checksum());
         LockRules.requirePossible(scope, c.attributes().lock());
         KeyVersions versions = new KeyVersions(scope, c.key());

@@ -6,11 +6,11 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.object.ObjectCommand.PurgePartition;
 import io.coffer.common.metadata.object.PurgedReply;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.PartitionRules;
-import io.coffer.metaserver.state.bucket.Scope;
+import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Rows;
@@ -38,20 +38,21 @@ final class PartitionPurge {
         if (!stored.closed()) {
             PartitionRules.close(tx, stamp, stored);
         }
-        Round round = new Round(Scope.ofClosed(tx, stamp, stored), Math.min(c.maxVersions(), Limits.MAX_PURGED));
+        Round round = new Round(
+                PartitionScope.ofClosed(tx, stamp, stored), Math.min(c.maxVersions(), StateLimits.MAX_PURGED));
         ByteBuffer last = round.run(c.after());
         return new PurgedReply(round.versions, round.bytes, round.kept, last);
     }
 
     /** What one command may do. */
     private static final class Round {
-        private final Scope scope;
+        private final PartitionScope scope;
         private int left;
         long versions;
         long bytes;
         long kept;
 
-        Round(Scope scope, int left) {
+        Round(PartitionScope scope, int left) {
             this.scope = scope;
             this.left = left;
         }

@@ -8,9 +8,9 @@ import io.coffer.common.metadata.object.ClientToken;
 import io.coffer.common.metadata.object.ObjectCommand.RenameObject;
 import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.VersionLock;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
-import io.coffer.metaserver.state.bucket.Scope;
+import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.store.Transaction;
@@ -23,7 +23,7 @@ final class RenameRules {
     private RenameRules() {}
 
     static Reply rename(Transaction tx, Stamp stamp, RenameObject c) throws RefusedException {
-        Scope scope = Scope.enter(tx, stamp, c.partition(), c.key());
+        PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition(), c.key());
         scope.checkKey(c.source());
         if (c.source().equals(c.key())) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "a rename to the same key");
@@ -42,7 +42,7 @@ final class RenameRules {
             ReclaimQueue.add(
                     tx,
                     new ReleaseTask.ClientTokenRow(token.high(), token.low()),
-                    stamp.nowMillis() + Limits.TOKEN_WINDOW.toMillis());
+                    stamp.nowMillis() + StateLimits.TOKEN_WINDOW.toMillis());
         }
         return reply;
     }
@@ -51,7 +51,7 @@ final class RenameRules {
         return ObjectRows.clientToken(token.high(), token.low());
     }
 
-    private static PutReply move(Scope scope, RenameObject c) throws RefusedException {
+    private static PutReply move(PartitionScope scope, RenameObject c) throws RefusedException {
         KeyVersions targets = new KeyVersions(scope, c.key());
         StoredVersion source = new KeyVersions(scope, c.source()).current();
         if (source == null) {

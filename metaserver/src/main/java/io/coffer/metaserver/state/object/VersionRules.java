@@ -10,7 +10,7 @@ import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.metaserver.state.Stamp;
-import io.coffer.metaserver.state.bucket.Scope;
+import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.store.Transaction;
 
@@ -19,7 +19,7 @@ final class VersionRules {
     private VersionRules() {}
 
     static Reply change(Transaction tx, Stamp stamp, ChangeVersion c) throws RefusedException {
-        Scope scope = Scope.enter(tx, stamp, c.partition(), c.key());
+        PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition(), c.key());
         KeyVersions versions = new KeyVersions(scope, c.key());
         StoredVersion version = versions.find(c.version());
         if (version == null || version.deleteMarker()) {
@@ -30,7 +30,7 @@ final class VersionRules {
         return new PutReply(version.id(), version.nullVersion(), version.modifiedMillis());
     }
 
-    private static ObjectAttributes after(Scope scope, ObjectAttributes now, VersionChange change)
+    private static ObjectAttributes after(PartitionScope scope, ObjectAttributes now, VersionChange change)
             throws RefusedException {
         return switch (change) {
             case VersionChange.Tags(var tags) -> now.withTags(tags);

@@ -11,7 +11,7 @@ import io.coffer.common.metadata.reclaim.ReclaimQuery.DueExtents;
 import io.coffer.common.metadata.reclaim.ReclaimQuery.FindUnreferenced;
 import io.coffer.common.metadata.reclaim.ReclaimReply;
 import io.coffer.common.metadata.reclaim.UsedVolumesReply;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.StoredExtent;
@@ -31,8 +31,9 @@ public final class ReclaimQueries {
         return switch (query) {
             case ReclaimQuery.FindUnreferenced q -> unreferenced(reader, q);
             case ReclaimQuery.DueExtents q -> due(reader, q);
-            case ReclaimQuery.MeasureQueue q -> ReclaimQueue.measure(reader, q.fromMillis(), Limits.SCANNED_EXTENTS);
-            case ReclaimQuery.FindUsedVolumes q -> usedVolumes(reader, q, Limits.SCANNED_EXTENTS);
+            case ReclaimQuery.MeasureQueue q ->
+                ReclaimQueue.measure(reader, q.fromMillis(), StateLimits.SCANNED_EXTENTS);
+            case ReclaimQuery.FindUsedVolumes q -> usedVolumes(reader, q, StateLimits.SCANNED_EXTENTS);
         };
     }
 
@@ -72,7 +73,7 @@ public final class ReclaimQueries {
     }
 
     private static void checkCount(int count) throws RefusedException {
-        if (count < 0 || count > Limits.MAX_EXTENTS) {
+        if (count < 0 || count > StateLimits.MAX_EXTENTS) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, count + " extents");
         }
     }

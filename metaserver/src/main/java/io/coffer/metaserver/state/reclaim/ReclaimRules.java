@@ -12,8 +12,8 @@ import io.coffer.common.metadata.reclaim.ReclaimCommand.ForgetExtents;
 import io.coffer.common.metadata.reclaim.ReclaimCommand.ReleaseParts;
 import io.coffer.common.metadata.reclaim.ReleasedReply;
 import io.coffer.metaserver.state.InvariantViolation;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.StoredPartition;
 import io.coffer.metaserver.state.content.Content;
@@ -58,8 +58,8 @@ public final class ReclaimRules {
     }
 
     static Reply forget(Transaction tx, Stamp stamp, ForgetExtents c) throws RefusedException {
-        if (c.extents().size() > Limits.MAX_EXTENTS) {
-            throw new RefusedException(Refusal.INVALID_ARGUMENT, "more than " + Limits.MAX_EXTENTS + " extents");
+        if (c.extents().size() > StateLimits.MAX_EXTENTS) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "more than " + StateLimits.MAX_EXTENTS + " extents");
         }
         for (ExtentId id : c.extents()) {
             StoredExtent extent = tx.get(ContentRows.EXTENTS, ContentRows.extent(id));
@@ -77,7 +77,7 @@ public final class ReclaimRules {
     }
 
     Reply release(Transaction tx, Stamp stamp, ReleaseParts c) {
-        Round round = new Round(tx, stamp, Math.min(c.maxParts(), Limits.MAX_RELEASED));
+        Round round = new Round(tx, stamp, Math.min(c.maxParts(), StateLimits.MAX_RELEASED));
         boolean more = ReclaimQueue.moveReleases(tx, stamp.nowMillis()) != null;
         while (more && round.left > 0) {
             // Tasks that these bring about are due now, and so in the next search.

@@ -7,8 +7,8 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.Forward;
 import io.coffer.metaserver.state.content.ReclaimQueue;
@@ -64,6 +64,6 @@ public final class StandInRules {
                 new StoredExtent(volume, copies.length(), copies.references(), 0));
         tx.put(StandInRows.FORWARDS, StandInRows.forward(id), new Forward(coded, volume, copies.references()));
         StandInQueue.remove(tx, id);
-        ReclaimQueue.add(tx, standIn.owner(), id, copies, nowMillis + Limits.RETIRE_GRACE.toMillis());
+        ReclaimQueue.add(tx, standIn.owner(), id, copies, nowMillis + StateLimits.RETIRE_GRACE.toMillis());
     }
 }

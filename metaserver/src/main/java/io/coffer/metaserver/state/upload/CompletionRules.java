@@ -9,9 +9,9 @@ import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.UploadCommand.CompleteUpload;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
-import io.coffer.metaserver.state.bucket.Scope;
+import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentRows;
 import io.coffer.metaserver.state.content.PartLayout;
@@ -36,7 +36,7 @@ final class CompletionRules {
     private CompletionRules() {}
 
     static Reply complete(Transaction tx, Stamp stamp, CompleteUpload c) throws RefusedException {
-        Scope scope = Scope.enter(tx, stamp, c.partition(), c.key());
+        PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition(), c.key());
         StoredUpload upload = UploadRules.find(scope, c.key(), c.upload());
         if (upload == null) {
             return completedBefore(scope, c);
@@ -53,7 +53,7 @@ final class CompletionRules {
         }
         PartDigest digest = c.allParts() ? assembleAll(scope, c, upload) : assemble(scope, c, upload);
         PartLayout layout = digest.layout();
-        if (layout.size() > Limits.MAX_OBJECT_BYTES) {
+        if (layout.size() > StateLimits.MAX_OBJECT_BYTES) {
             throw new RefusedException(Refusal.ENTITY_TOO_LARGE);
         }
         if (c.expectedSize() >= 0 && c.expectedSize() != layout.size()) {
@@ -92,7 +92,7 @@ final class CompletionRules {
     }
 
     /** A repeat after success is answered the same for as long as the object's bytes are there. */
-    private static Reply completedBefore(Scope scope, CompleteUpload c) throws RefusedException {
+    private static Reply completedBefore(PartitionScope scope, CompleteUpload c) throws RefusedException {
         StoredAssembly assembly = scope.tx().get(ContentRows.ASSEMBLIES, ContentRows.assembly(c.upload()));
         if (assembly == null
                 || !assembly.bucket().equals(scope.bucket())
@@ -106,7 +106,7 @@ final class CompletionRules {
         if (parts.isEmpty()) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "no parts");
         }
-        if (parts.size() > Limits.MAX_PARTS) {
+        if (parts.size() > StateLimits.MAX_PARTS) {
             throw new RefusedException(Refusal.TOO_MANY_PARTS);
         }
         int last = 0;
@@ -118,7 +118,8 @@ final class CompletionRules {
         }
     }
 
-    private static PartDigest assembleAll(Scope scope, CompleteUpload c, StoredUpload upload) throws RefusedException {
+    private static PartDigest assembleAll(PartitionScope scope, CompleteUpload c, StoredUpload upload)
+            throws RefusedException {
         if (upload.parts() == 0) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "no parts");
         }
@@ -132,7 +133,8 @@ final class CompletionRules {
     }
 
     /** Checks the named parts and digests them; discards the others. */
-    private static PartDigest assemble(Scope scope, CompleteUpload c, StoredUpload upload) throws RefusedException {
+    private static PartDigest assemble(PartitionScope scope, CompleteUpload c, StoredUpload upload)
+            throws RefusedException {
         PartDigest digest = new PartDigest(upload);
         List<Integer> unnamed = new ArrayList<>();
         int named = 0;
@@ -149,7 +151,8 @@ final class CompletionRules {
                     throw invalid(name);
                 }
                 named++;
-                if (part.size() < Limits.MIN_PART_BYTES && named < c.parts().size()) {
+                if (part.size() < StateLimits.MIN_PART_BYTES
+                        && named < c.parts().size()) {
                     throw new RefusedException(Refusal.ENTITY_TOO_SMALL, Integer.toString(number));
                 }
                 digest.add(number, part);

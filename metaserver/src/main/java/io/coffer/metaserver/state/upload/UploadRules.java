@@ -10,9 +10,9 @@ import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.upload.UploadCommand.AbortUpload;
 import io.coffer.common.metadata.upload.UploadCommand.CreateUpload;
 import io.coffer.common.metadata.upload.UploadCommand.PutPart;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
-import io.coffer.metaserver.state.bucket.Scope;
+import io.coffer.metaserver.state.StateLimits;
+import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentRows;
@@ -49,7 +49,7 @@ public final class UploadRules {
     }
 
     static Reply create(Transaction tx, Stamp stamp, CreateUpload c) throws RefusedException {
-        Scope scope = Scope.enter(tx, stamp, c.partition(), c.key());
+        PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition(), c.key());
         checkChecksum(c);
         LockRules.requirePossible(scope, c.attributes().lock());
         byte[] row = row(scope, c.key(), c.upload());
@@ -89,7 +89,7 @@ public final class UploadRules {
     }
 
     Reply putPart(Transaction tx, Stamp stamp, PutPart c) throws RefusedException {
-        Scope scope = Scope.enter(tx, stamp, c.partition(), c.key());
+        PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition(), c.key());
         StoredUpload upload = require(scope, c.key(), c.upload());
         checkPart(c, upload);
         byte[] row = ContentRows.part(c.upload(), c.number());
@@ -113,10 +113,10 @@ public final class UploadRules {
     }
 
     private static void checkPart(PutPart c, StoredUpload upload) throws RefusedException {
-        if (c.number() < 1 || c.number() > Limits.MAX_PARTS) {
+        if (c.number() < 1 || c.number() > StateLimits.MAX_PARTS) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "part number " + c.number());
         }
-        if (c.size() > Limits.MAX_PART_BYTES) {
+        if (c.size() > StateLimits.MAX_PART_BYTES) {
             throw new RefusedException(Refusal.ENTITY_TOO_LARGE);
         }
         if (!MD5.matcher(c.etag()).matches()) {
@@ -133,7 +133,7 @@ public final class UploadRules {
     }
 
     static Reply abort(Transaction tx, Stamp stamp, AbortUpload c) throws RefusedException {
-        Scope scope = Scope.enter(tx, stamp, c.partition(), c.key());
+        PartitionScope scope = PartitionScope.enter(tx, stamp, c.partition(), c.key());
         StoredUpload upload = require(scope, c.key(), c.upload());
         tx.delete(UploadRows.UPLOADS, row(scope, c.key(), c.upload()));
         scope.count(usage -> usage.plusUploads(-1, -upload.bytes()));
@@ -148,17 +148,17 @@ public final class UploadRules {
         }
     }
 
-    static byte[] row(Scope scope, String key, UploadId upload) {
+    static byte[] row(PartitionScope scope, String key, UploadId upload) {
         return UploadRows.upload(scope.bucket(), Keys.utf8(key), upload);
     }
 
     /** The upload in progress; null when there is none, or it was aborted with its partition. */
-    static @Nullable StoredUpload find(Scope scope, String key, UploadId id) {
+    static @Nullable StoredUpload find(PartitionScope scope, String key, UploadId id) {
         StoredUpload upload = scope.tx().get(UploadRows.UPLOADS, row(scope, key, id));
         return upload == null || upload.sequence() < scope.partition().uploadsAfter() ? null : upload;
     }
 
-    private static StoredUpload require(Scope scope, String key, UploadId id) throws RefusedException {
+    private static StoredUpload require(PartitionScope scope, String key, UploadId id) throws RefusedException {
         StoredUpload upload = find(scope, key, id);
         if (upload == null) {
             throw new RefusedException(Refusal.NO_SUCH_UPLOAD);

@@ -20,7 +20,7 @@ import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.common.metadata.bucket.RetentionMode;
 import io.coffer.common.metadata.bucket.Versioning;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -169,7 +169,9 @@ class BucketSettingRulesTest {
     @Test
     void aDocumentHasBounds() {
         assertThat(TestGroup.refusal(() -> group.tell(new BucketCommand.SetBucketDocument(
-                        bucket, DocumentKind.LIFECYCLE, ByteBuffer.allocate(Limits.MAX_BUCKET_DOCUMENT_BYTES + 1)))))
+                        bucket,
+                        DocumentKind.LIFECYCLE,
+                        ByteBuffer.allocate(StateLimits.MAX_BUCKET_DOCUMENT_BYTES + 1)))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
     }
 

@@ -25,7 +25,7 @@ import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.wire.MapUpdates;
 import io.coffer.metaserver.machine.TestGroup;
 import io.coffer.metaserver.query.MapListener;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -187,7 +187,7 @@ final class ProtectionRulesTest {
     @Test
     void definedPoliciesAreBoundedAndBuiltInOnesDoNotCount() throws RefusedException {
         bucket("b", ANN, "replica-1");
-        for (int i = 1; i < Limits.MAX_POLICIES; i++) {
+        for (int i = 1; i < StateLimits.MAX_POLICIES; i++) {
             group.tell(new CreatePolicy(policy("p" + i, "ec-4+2")));
         }
         assertThat(TestGroup.refusal(() -> group.tell(new CreatePolicy(policy("more", "ec-4+2")))))

@@ -32,7 +32,7 @@ import io.coffer.common.metadata.cluster.VolumeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand.MarkBehind;
 import io.coffer.common.metadata.cluster.VolumeCommand.MemberCaughtUp;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -445,15 +445,15 @@ class ClusterMapRulesTest {
         assertThat(group.tell(new MarkBehind(List.of(new MissedWrite(FIRST, 2, 1, 5))))
                         .stale())
                 .isEmpty();
-        assertThat(refusal(new MarkBehind(
-                        java.util.Collections.nCopies(Limits.MAX_MISSED_WRITES + 1, new MissedWrite(FIRST, 1, 0, 1)))))
+        assertThat(refusal(new MarkBehind(java.util.Collections.nCopies(
+                        StateLimits.MAX_MISSED_WRITES + 1, new MissedWrite(FIRST, 1, 0, 1)))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
     }
 
     @Test
     void aDiskThatStartsAgainComparesWhatIsRecentAndAnOldImageEverything() throws RefusedException {
         group.tell(new RegisterDisk(disk(2), REPORTED));
-        assertThat(behind(1)).isBetween(2L, group.nowMillis() - Limits.DISK_REPORT_MARGIN.toMillis());
+        assertThat(behind(1)).isBetween(2L, group.nowMillis() - StateLimits.DISK_REPORT_MARGIN.toMillis());
         group.tell(new NodeCommand.ReportDisk(disk(2).id(), Disk.State.HEALTHY, 1000, 900, REPORTED + 5));
         group.tell(new RegisterDisk(disk(2), REPORTED + 4));
         assertThat(behind(1)).isEqualTo(Member.BEHIND_FROM_THE_START);
@@ -519,8 +519,8 @@ class ClusterMapRulesTest {
                         .revision())
                 .isEqualTo(2);
         assertThat(group.ask(new ClusterQuery.GetDocument("ca")).value().get(0)).isEqualTo((byte) 2);
-        assertThat(refusal(
-                        new ClusterCommand.SetDocument("big", 0, ByteBuffer.allocate(Limits.MAX_DOCUMENT_BYTES + 1))))
+        assertThat(refusal(new ClusterCommand.SetDocument(
+                        "big", 0, ByteBuffer.allocate(StateLimits.MAX_DOCUMENT_BYTES + 1))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
     }
 

@@ -33,7 +33,7 @@ import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.suite.Seeds;
 import io.coffer.common.suite.Suite;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -203,9 +203,9 @@ class SealRulesSeededTest {
         Seal seal = seal(version, ++body);
         if (random.nextInt(4) == 0) {
             return new Payload.Inline(
-                    ByteBuffer.allocate((int) Limits.MIN_PART_BYTES / 100).limit(1000), seal);
+                    ByteBuffer.allocate((int) StateLimits.MIN_PART_BYTES / 100).limit(1000), seal);
         }
-        ExtentSlice slice = group.extent(Limits.MIN_PART_BYTES).withSeal(seal);
+        ExtentSlice slice = group.extent(StateLimits.MIN_PART_BYTES).withSeal(seal);
         return new Payload.Extents(List.of(slice));
     }
 
@@ -219,7 +219,7 @@ class SealRulesSeededTest {
         return switch (payload) {
             case Payload.Inline inline -> 900;
             case Payload.Shared shared -> shared.length();
-            default -> Limits.MIN_PART_BYTES;
+            default -> StateLimits.MIN_PART_BYTES;
         };
     }
 

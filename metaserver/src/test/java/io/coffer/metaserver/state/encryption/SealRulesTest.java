@@ -39,7 +39,7 @@ import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ class SealRulesTest {
     }
 
     private ExtentSlice extent(Seal seal) {
-        return group.extent(Limits.MIN_PART_BYTES).withSeal(seal);
+        return group.extent(StateLimits.MIN_PART_BYTES).withSeal(seal);
     }
 
     private static ObjectCommand.PutObject put(String key, Payload payload, long size, Encryption encryption) {
@@ -113,7 +113,7 @@ class SealRulesTest {
         for (Seal seal : seals) {
             slices.add(extent(seal));
         }
-        return put(key, new Payload.Extents(slices), seals.length * Limits.MIN_PART_BYTES, Encryption.STORE_KEY);
+        return put(key, new Payload.Extents(slices), seals.length * StateLimits.MIN_PART_BYTES, Encryption.STORE_KEY);
     }
 
     private SealsPage find(SealTable table, int below) throws RefusedException {
@@ -227,7 +227,7 @@ class SealRulesTest {
                 Encryption.STORE_KEY));
         UploadId upload = upload("part", Encryption.STORE_KEY);
         append("appended", 0);
-        append("appended", Limits.MIN_PART_BYTES);
+        append("appended", StateLimits.MIN_PART_BYTES);
         int replaced = 0;
         for (SealTable table : SealTable.values()) {
             for (SealedRow row : find(table, 2).rows()) {
@@ -267,7 +267,7 @@ class SealRulesTest {
                 upload,
                 1,
                 ETAG,
-                Limits.MIN_PART_BYTES,
+                StateLimits.MIN_PART_BYTES,
                 null,
                 new Payload.Extents(List.of(extent(seal(KEY, 1, 0)))));
     }
@@ -282,7 +282,7 @@ class SealRulesTest {
                 key,
                 OWNER,
                 ETAG,
-                Limits.MIN_PART_BYTES,
+                StateLimits.MIN_PART_BYTES,
                 List.of(),
                 false,
                 ObjectAttributes.EMPTY.withEncryption(Encryption.STORE_KEY),
@@ -339,8 +339,8 @@ class SealRulesTest {
         // Into a copy, and into a chain's pieces.
         group.tell(put(
                 "copy",
-                new Payload.Shared(PARTITION, "a", group.get("a").version().version(), 0, Limits.MIN_PART_BYTES),
-                Limits.MIN_PART_BYTES,
+                new Payload.Shared(PARTITION, "a", group.get("a").version().version(), 0, StateLimits.MIN_PART_BYTES),
+                StateLimits.MIN_PART_BYTES,
                 Encryption.STORE_KEY));
         assertThat(fence(2)).isEqualTo(9);
         group.tell(new ObjectCommand.ComposeObject(
@@ -435,7 +435,7 @@ class SealRulesTest {
                 "k",
                 OWNER,
                 ETAG,
-                Limits.MIN_PART_BYTES,
+                StateLimits.MIN_PART_BYTES,
                 null,
                 ObjectAttributes.EMPTY.withLock(lock),
                 new Payload.Extents(List.of(extent(seal(KEY, 1, 0)))),

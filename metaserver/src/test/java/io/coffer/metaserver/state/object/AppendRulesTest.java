@@ -28,8 +28,8 @@ import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.RowInvariants;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Snapshot;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -177,24 +177,24 @@ class AppendRulesTest {
     @Test
     void anObjectHasTenThousandPartsAtMost() throws RefusedException {
         group.tell(put("k", "a"));
-        for (int i = 1; i < Limits.MAX_PARTS; i++) {
+        for (int i = 1; i < StateLimits.MAX_PARTS; i++) {
             group.tell(append("k", "b", OFF));
         }
         assertThat(TestGroup.refusal(() -> group.tell(append("k", "b", OFF)))).isEqualTo(Refusal.TOO_MANY_PARTS);
         ObjectReply whole = group.get("k");
-        assertThat(whole.runs()).hasSize(Limits.MAX_PARTS);
-        assertThat(whole.version().size()).isEqualTo(Limits.MAX_PARTS);
+        assertThat(whole.runs()).hasSize(StateLimits.MAX_PARTS);
+        assertThat(whole.version().size()).isEqualTo(StateLimits.MAX_PARTS);
         group.tell(TestGroup.delete("k", null, OFF));
         group.releaseAll();
     }
 
     @Test
     void whatIsReadAtOnceIsBounded() throws RefusedException {
-        String piece = "x".repeat(Limits.MAX_INLINE_BYTES);
+        String piece = "x".repeat(StateLimits.MAX_INLINE_BYTES);
         for (int i = 0; i < 5; i++) {
             group.tell(append("k", piece, OFF));
         }
-        assertThat(group.get("k").length()).isEqualTo(5L * Limits.MAX_INLINE_BYTES);
+        assertThat(group.get("k").length()).isEqualTo(5L * StateLimits.MAX_INLINE_BYTES);
         assertThat(group.get("k").runs()).hasSize(2);
     }
 

@@ -24,8 +24,8 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.RowInvariants;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Snapshot;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -184,7 +184,7 @@ class ComposeRulesTest {
             assertThat(e.detail()).isEqualTo("missing");
         }
         assertThat(refusal(compose("k"))).isEqualTo(Refusal.INVALID_ARGUMENT);
-        assertThat(refusal(compose("k", Collections.nCopies(Limits.MAX_SOURCES + 1, other.getFirst()))))
+        assertThat(refusal(compose("k", Collections.nCopies(StateLimits.MAX_SOURCES + 1, other.getFirst()))))
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
         assertThat(refusal(compose("k", List.of(new ComposeSource("a", VersionSelector.LATEST, TestGroup.ETAG)))))
                 .isNull();
@@ -314,7 +314,7 @@ class ComposeRulesTest {
         assertThat(group.body("a")).isEqualTo("2");
         assertThat(refusal(rename("a", ObjectCondition.NONE, "b", ObjectCondition.NONE, OFF, other)))
                 .isEqualTo(Refusal.TOKEN_REUSED);
-        group.pass(Limits.TOKEN_WINDOW.toMillis());
+        group.pass(StateLimits.TOKEN_WINDOW.toMillis());
         group.releaseAll();
         group.tell(rename);
         assertThat(group.body("b")).isEqualTo("2");

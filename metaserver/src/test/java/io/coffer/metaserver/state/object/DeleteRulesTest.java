@@ -19,7 +19,7 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -296,12 +296,12 @@ class DeleteRulesTest {
     @Test
     void aThousandAreDeletedAndNoMore() throws RefusedException {
         List<DeleteTarget> targets = new ArrayList<>();
-        for (int i = 0; i < Limits.MAX_DELETES; i++) {
+        for (int i = 0; i < StateLimits.MAX_DELETES; i++) {
             put("k" + i, "x", Versioning.UNVERSIONED);
             targets.add(TestGroup.target("k" + i, VersionSelector.NULL));
         }
         assertThat(group.tell(many(targets)).replies())
-                .hasSize(Limits.MAX_DELETES)
+                .hasSize(StateLimits.MAX_DELETES)
                 .allMatch(r -> r.version() != null);
         assertThat(group.usage()).isEqualTo(new UsageReply(0, 0, 0, 0, 0));
         targets.add(TestGroup.target("one more", null));

@@ -33,7 +33,7 @@ import io.coffer.common.metadata.upload.PartsPage;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ class ObjectQueriesTest {
     private static final PartitionRef PARTITION = TestGroup.PARTITION;
     private static final VersionSelector LATEST = VersionSelector.LATEST;
     private static final Window WHOLE = new Window.Range(0, Long.MAX_VALUE);
-    private static final long PART = Limits.MIN_PART_BYTES;
+    private static final long PART = StateLimits.MIN_PART_BYTES;
     private static final long EXTENT = 64L << 20;
 
     @TempDir
@@ -310,10 +310,10 @@ class ObjectQueriesTest {
     void anAnswerCarriesFewInlineBytes() throws RefusedException {
         UploadId source = createUpload("source");
         putPart("source", source, 1, PART);
-        ByteBuffer tail = ByteBuffer.allocate(Limits.MAX_INLINE_BYTES);
+        ByteBuffer tail = ByteBuffer.allocate(StateLimits.MAX_INLINE_BYTES);
         group.tell(part("source", source, 2, tail.remaining(), new Payload.Inline(tail)));
         VersionId version = complete("source", source, 1, 2);
-        long size = PART + Limits.MAX_INLINE_BYTES;
+        long size = PART + StateLimits.MAX_INLINE_BYTES;
         UploadId upload = createUpload("k");
         for (int number = 1; number <= 6; number++) {
             group.tell(part("k", upload, number, size, new Payload.Shared(PARTITION, "source", version, 0, size)));
@@ -321,9 +321,9 @@ class ObjectQueriesTest {
         complete("k", upload, 1, 2, 3, 4, 5, 6);
         ObjectReply reply = group.get("k");
         assertThat(reply.length()).isEqualTo(6 * size);
-        assertThat(inline(reply.runs())).isEqualTo(2L * Limits.MAX_INLINE_BYTES);
+        assertThat(inline(reply.runs())).isEqualTo(2L * StateLimits.MAX_INLINE_BYTES);
         List<DataRun> all = follow("k", reply);
-        assertThat(inline(all)).isEqualTo(6L * Limits.MAX_INLINE_BYTES);
+        assertThat(inline(all)).isEqualTo(6L * StateLimits.MAX_INLINE_BYTES);
         assertThat(length(all)).isEqualTo(6 * size);
     }
 
@@ -395,7 +395,7 @@ class ObjectQueriesTest {
         VersionId version = group.tell(group.putExtents("k", Versioning.UNVERSIONED, group.extent(100)))
                 .version();
         group.tell(TestGroup.delete("k", null, Versioning.UNVERSIONED));
-        group.pass(Limits.RETIRE_GRACE.toMillis() - 1);
+        group.pass(StateLimits.RETIRE_GRACE.toMillis() - 1);
         group.tell(new ReclaimCommand.ReleaseParts(10));
         assertThat(group.ask(readRuns("k", version, 0, 5)).runs()).hasSize(1);
         group.pass(1);

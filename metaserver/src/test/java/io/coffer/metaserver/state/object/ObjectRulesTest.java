@@ -31,7 +31,7 @@ import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -194,7 +194,7 @@ class ObjectRulesTest {
                 .isEqualTo(Refusal.INVALID_ARGUMENT);
         assertThat(refusal(put("é".repeat(512), 3, three, WriteCondition.NONE, OFF)))
                 .isNull();
-        int tooLong = Limits.MAX_INLINE_BYTES + 1;
+        int tooLong = StateLimits.MAX_INLINE_BYTES + 1;
         assertThat(refusal(
                         put("k", tooLong, new Payload.Inline(ByteBuffer.allocate(tooLong)), WriteCondition.NONE, OFF)))
                 .isEqualTo(Refusal.ENTITY_TOO_LARGE);
@@ -291,7 +291,7 @@ class ObjectRulesTest {
         assertThat(refusal(group.putExtents("l", OFF, foreign))).isEqualTo(Refusal.INVALID_ARGUMENT);
         ExtentSlice slow = group.extent(100);
         ExtentSlice tooSlow = group.extent(100);
-        group.pass(Limits.COMMIT_LIMIT.toMillis());
+        group.pass(StateLimits.COMMIT_LIMIT.toMillis());
         group.tell(group.putExtents("l", OFF, slow));
         group.pass(1);
         assertThat(refusal(group.putExtents("l", OFF, tooSlow))).isEqualTo(Refusal.EXTENT_TOO_OLD);

@@ -12,7 +12,7 @@ import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The group has seen a clock that was a year ahead, and the clock is right again. */
 class QueueClockTest {
     private static final long YEAR = Duration.ofDays(365).toMillis();
-    private static final long GRACE = Limits.RETIRE_GRACE.toMillis();
+    private static final long GRACE = StateLimits.RETIRE_GRACE.toMillis();
 
     @TempDir
     Path directory;

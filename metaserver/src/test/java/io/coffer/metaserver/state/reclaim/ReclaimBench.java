@@ -7,7 +7,7 @@ import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.reclaim.ReleasedReply;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ public class ReclaimBench {
                 group.pass(1);
             }
         }
-        group.pass(2 * Limits.RETIRE_GRACE.toMillis());
+        group.pass(2 * StateLimits.RETIRE_GRACE.toMillis());
     }
 
     @TearDown(Level.Iteration)

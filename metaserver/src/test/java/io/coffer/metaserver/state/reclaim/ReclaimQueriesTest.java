@@ -22,7 +22,7 @@ import io.coffer.common.metadata.reclaim.ReclaimQuery.FindUnreferenced;
 import io.coffer.common.metadata.reclaim.UsedVolumesReply;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.store.Snapshot;
 import java.nio.ByteBuffer;
@@ -65,7 +65,7 @@ class ReclaimQueriesTest {
     }
 
     private void release() throws RefusedException {
-        group.tell(new ReclaimCommand.ReleaseParts(Limits.MAX_RELEASED));
+        group.tell(new ReclaimCommand.ReleaseParts(StateLimits.MAX_RELEASED));
     }
 
     @Test
@@ -77,7 +77,7 @@ class ReclaimQueriesTest {
         assertThat(unreferenced(all)).containsExactly(never);
         delete("k");
         assertThat(unreferenced(all)).containsExactly(never);
-        group.pass(Limits.RETIRE_GRACE.toMillis());
+        group.pass(StateLimits.RETIRE_GRACE.toMillis());
         release();
         assertThat(due(group.nowMillis(), 10)).hasSize(1);
         assertThat(unreferenced(all)).containsExactly(never);
@@ -93,7 +93,7 @@ class ReclaimQueriesTest {
     void dueExtentsComeOldestFirst() throws RefusedException {
         ExtentSlice second = put("second");
         ExtentSlice first = put("first");
-        long grace = Limits.RETIRE_GRACE.toMillis();
+        long grace = StateLimits.RETIRE_GRACE.toMillis();
         delete("first");
         group.pass(10);
         delete("second");
@@ -114,8 +114,8 @@ class ReclaimQueriesTest {
     @Test
     void questionsAreBounded() {
         assertRefused(Refusal.INVALID_ARGUMENT, group, new DueExtents(0, -1));
-        assertRefused(Refusal.INVALID_ARGUMENT, group, new DueExtents(0, Limits.MAX_EXTENTS + 1));
-        List<ExtentId> many = Collections.nCopies(Limits.MAX_EXTENTS + 1, new ExtentId(1, 1));
+        assertRefused(Refusal.INVALID_ARGUMENT, group, new DueExtents(0, StateLimits.MAX_EXTENTS + 1));
+        List<ExtentId> many = Collections.nCopies(StateLimits.MAX_EXTENTS + 1, new ExtentId(1, 1));
         assertRefused(Refusal.INVALID_ARGUMENT, group, new FindUnreferenced(many));
     }
 

@@ -17,7 +17,7 @@ import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.reclaim.ReleasedReply;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -56,7 +56,7 @@ class ReclaimRulesTest {
         VersionId version = group.tell(group.putExtents("k", OFF, extent)).version();
         group.tell(TestGroup.put("k", "new"));
         ObjectQuery.ReadRuns read = new ObjectQuery.ReadRuns(PARTITION, "k", version, 10, 20);
-        group.pass(Limits.RETIRE_GRACE.toMillis() - 1);
+        group.pass(StateLimits.RETIRE_GRACE.toMillis() - 1);
         assertThat(group.tell(new ReclaimCommand.ReleaseParts(10))).isEqualTo(new ReleasedReply(0, false));
         assertThat(group.ask(read).runs()).hasSize(1);
         assertThat(group.due()).isEmpty();
@@ -100,7 +100,7 @@ class ReclaimRulesTest {
             group.tell(group.putExtents("k" + i, OFF, group.extent(1), group.extent(1), group.extent(1)));
             group.tell(TestGroup.delete("k" + i, null, OFF));
         }
-        group.pass(Limits.RETIRE_GRACE.toMillis());
+        group.pass(StateLimits.RETIRE_GRACE.toMillis());
         assertThat(group.tell(new ReclaimCommand.ReleaseParts(7))).isEqualTo(new ReleasedReply(3, true));
         assertThat(group.due()).hasSize(9);
         assertThat(group.tell(new ReclaimCommand.ReleaseParts(Integer.MAX_VALUE)))

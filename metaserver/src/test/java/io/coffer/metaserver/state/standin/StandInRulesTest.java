@@ -29,8 +29,8 @@ import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.standin.StandInsReply;
 import io.coffer.common.metadata.wire.MetadataCodec;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.RowInvariants;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Snapshot;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -150,7 +150,7 @@ final class StandInRulesTest {
         ExtentId coded = replace(standIn).coded();
         assertThat(group.get("a").version()).isEqualTo(before);
         assertThat(group.standIns()).isEqualTo(NONE);
-        group.pass(Limits.RETIRE_GRACE.toMillis() - 1);
+        group.pass(StateLimits.RETIRE_GRACE.toMillis() - 1);
         assertThat(due()).isEmpty();
         assertThat(group.ask(new ReclaimQuery.FindUnreferenced(List.of(standIn.extent(), coded)))
                         .extents())
@@ -186,7 +186,7 @@ final class StandInRulesTest {
         copy("a", "b", 0, 100);
         deleteForGood("a");
         group.tell(new ReclaimCommand.ForgetExtents(due()));
-        group.pass(2 * Limits.COMMIT_LIMIT.toMillis());
+        group.pass(2 * StateLimits.COMMIT_LIMIT.toMillis());
         assertThat(group.tell(command)).isEqualTo(Reply.DONE);
         assertThat(read("b").extent()).isEqualTo(command.coded());
     }
@@ -215,7 +215,7 @@ final class StandInRulesTest {
         put("b", new ExtentSlice(taken.coded(), CODED_VOLUME, GROUP, 100, 0, 100));
         assertRefused(Refusal.INVALID_ARGUMENT, taken);
         ReplaceStandIn slow = group.replacement(standIn);
-        group.pass(Limits.COMMIT_LIMIT.toMillis() + 1);
+        group.pass(StateLimits.COMMIT_LIMIT.toMillis() + 1);
         assertRefused(Refusal.EXTENT_TOO_OLD, slow);
         assertThat(group.tell(group.replacement(standIn)))
                 .as("the stand-in's own age doesn't matter")

@@ -32,7 +32,7 @@ import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.metaserver.machine.TestGroup;
-import io.coffer.metaserver.state.Limits;
+import io.coffer.metaserver.state.StateLimits;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @NullMarked
 class UploadRulesTest {
-    private static final long PART = Limits.MIN_PART_BYTES;
+    private static final long PART = StateLimits.MIN_PART_BYTES;
 
     @TempDir(factory = MemoryTempDirFactory.class)
     Path directory;
@@ -221,7 +221,7 @@ class UploadRulesTest {
         refused(complete(names(1, 2)), Refusal.ENTITY_TOO_SMALL, "1");
         refused(complete(names(2, 3), PART, null, WriteCondition.NONE), Refusal.SIZE_MISMATCH, "" + (PART + 1));
         List<PartName> many = new ArrayList<>();
-        for (int i = 1; i <= Limits.MAX_PARTS + 1; i++) {
+        for (int i = 1; i <= StateLimits.MAX_PARTS + 1; i++) {
             many.add(new PartName(i, etag(i), null));
         }
         refused(complete(many), Refusal.TOO_MANY_PARTS, "");
@@ -250,7 +250,7 @@ class UploadRulesTest {
         refused(part(0, etag(1), null, extent), Refusal.INVALID_ARGUMENT, "part number 0");
         refused(part(10_001, etag(1), null, extent), Refusal.INVALID_ARGUMENT, "part number 10001");
         refused(part(1, "etag", null, extent), Refusal.INVALID_ARGUMENT, "a part's ETag is an MD5");
-        refused(part(1, etag(1), null, group.extent(Limits.MAX_PART_BYTES + 1)), Refusal.ENTITY_TOO_LARGE, "");
+        refused(part(1, etag(1), null, group.extent(StateLimits.MAX_PART_BYTES + 1)), Refusal.ENTITY_TOO_LARGE, "");
         refused(
                 part(1, etag(1), new StoredChecksum(ChecksumAlgorithm.CRC32, Type.FULL_OBJECT, "x"), extent),
                 Refusal.INVALID_ARGUMENT,
@@ -369,21 +369,21 @@ class UploadRulesTest {
     void tenThousandPartsAreAssembledAndReadAndReleased() throws RefusedException {
         create(null, null);
         List<Integer> order = new ArrayList<>();
-        for (int i = 1; i <= Limits.MAX_PARTS; i++) {
+        for (int i = 1; i <= StateLimits.MAX_PARTS; i++) {
             order.add(i);
         }
         Collections.shuffle(order, new java.util.Random(5));
-        ExtentSlice[] extents = new ExtentSlice[Limits.MAX_PARTS + 1];
+        ExtentSlice[] extents = new ExtentSlice[StateLimits.MAX_PARTS + 1];
         List<PartName> names = new ArrayList<>();
         for (int i : order) {
             extents[i] = part(i, PART + (i % 3000 == 0 ? 1 : 0));
         }
-        for (int i = 1; i <= Limits.MAX_PARTS; i++) {
+        for (int i = 1; i <= StateLimits.MAX_PARTS; i++) {
             names.add(new PartName(i, etag(i), null));
         }
         CompleteReply reply = group.tell(complete(names));
         assertThat(reply.etag()).endsWith("-10000");
-        assertThat(reply.size()).isEqualTo(Limits.MAX_PARTS * PART + 3);
+        assertThat(reply.size()).isEqualTo(StateLimits.MAX_PARTS * PART + 3);
         long offset = 2999 * PART + PART - 2;
         assertThat(group.get("k", VersionSelector.LATEST, new Window.Range(offset, 10))
                         .runs())
@@ -405,7 +405,7 @@ class UploadRulesTest {
         group.releaseAll();
         assertThat(TestGroup.refusal(() -> group.ask(new ObjectQuery.ReadRuns(PARTITION, "k", version, offset, 10))))
                 .isEqualTo(Refusal.NO_SUCH_KEY);
-        assertThat(group.due()).hasSize(Limits.MAX_PARTS);
+        assertThat(group.due()).hasSize(StateLimits.MAX_PARTS);
     }
 
     // Sharing

@@ -13,10 +13,10 @@ import io.coffer.gateway.feature.verify.Cursor;
 import io.coffer.gateway.feature.verify.Damage;
 import io.coffer.gateway.feature.verify.ExtentHealth;
 import io.coffer.gateway.feature.verify.Report;
-import io.coffer.gateway.feature.verify.Scope;
 import io.coffer.gateway.feature.verify.Subject;
 import io.coffer.gateway.feature.verify.Verdict;
 import io.coffer.gateway.feature.verify.Verifier;
+import io.coffer.gateway.feature.verify.VerifyScope;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -102,7 +102,8 @@ final class VerifyOperations {
     }
 
     private Cursor cursor(AdminRequest request) throws AdminException, RequestException {
-        Scope scope = new Scope(request.optional("bucket"), request.optional("prefix"), request.flag("quick"));
+        VerifyScope scope =
+                new VerifyScope(request.optional("bucket"), request.optional("prefix"), request.flag("quick"));
         if (scope.bucket().isEmpty() && !scope.prefix().isEmpty()) {
             throw AdminException.invalid("'prefix' needs a 'bucket'");
         }
@@ -124,7 +125,7 @@ final class VerifyOperations {
         throw AdminException.invalid("'after' is not the 'next' of a page with the same bucket, prefix and mode");
     }
 
-    private Cursor begin(Scope scope) throws AdminException, RequestException {
+    private Cursor begin(VerifyScope scope) throws AdminException, RequestException {
         try {
             return verifier.begin(scope);
         } catch (RequestException e) {

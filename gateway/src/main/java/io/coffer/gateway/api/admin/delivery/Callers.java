@@ -21,7 +21,7 @@ import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.NamedBuckets;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.http.Peer;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.policy.Evaluator;
 import io.coffer.gateway.core.policy.IpRange;
 import io.coffer.gateway.core.policy.Occasion;
@@ -173,7 +173,7 @@ final class Callers {
                     signed.nowMillis(),
                     pass.expiresMillis() - 1);
             for (Occasion occasion : occasions) {
-                Peer peer = new Peer(
+                ClientInfo peer = new ClientInfo(
                         new InetSocketAddress(occasion.address(), 0),
                         signed.peer().tls());
                 Request use = signed.authenticated(signed.id(), who, peer, occasion.millis())

@@ -10,8 +10,8 @@ import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.core.http.Peer;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.payload.ObjectBody;
@@ -60,7 +60,7 @@ class PostObjectTest {
                 .handle(AuthFixture.sentBy(
                                 Identity.ANONYMOUS,
                                 0,
-                                new Peer(
+                                new ClientInfo(
                                         InetSocketAddress.createUnresolved("client", 1),
                                         host.startsWith("https:") ? "1.3" : null),
                                 "POST",

@@ -6,10 +6,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 
 /** Takes no more requests from a caller that doesn't take its answers, which would pile up. */
 @ChannelHandler.Sharable
-final class ReadWhileAnswersLeave extends ChannelInboundHandlerAdapter {
-    static final ReadWhileAnswersLeave INSTANCE = new ReadWhileAnswersLeave();
+final class AnswerBackpressure extends ChannelInboundHandlerAdapter {
+    static final AnswerBackpressure INSTANCE = new AnswerBackpressure();
 
-    private ReadWhileAnswersLeave() {}
+    private AnswerBackpressure() {}
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {

@@ -7,7 +7,7 @@ package io.coffer.gateway.feature.verify;
  * @param prefix of the keys; empty for all
  * @param quick whether disks are only asked if they have a chunk, without reading it
  */
-public record Scope(String bucket, String prefix, boolean quick) {
+public record VerifyScope(String bucket, String prefix, boolean quick) {
     boolean everything() {
         return bucket.isEmpty();
     }

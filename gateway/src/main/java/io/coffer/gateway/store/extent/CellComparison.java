@@ -9,12 +9,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Compares the cells that the chunks of one extent have at the same offset. Pure, but for a buffer of its own; used by one thread. */
-public final class Agreement {
+public final class CellComparison {
     private final ProtectionScheme scheme;
     private final long extentLength;
     private ByteBuffer computed = ByteBuffer.allocate(0);
 
-    public Agreement(ProtectionScheme scheme, long extentLength) {
+    public CellComparison(ProtectionScheme scheme, long extentLength) {
         this.scheme = scheme;
         this.extentLength = extentLength;
     }

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * @param <E> what threads send
  * @param <M> the messages of the stream
  */
-public final class Gatherer<E extends Gatherer.Item, M> {
+public final class MessageBatcher<E extends MessageBatcher.Item, M> {
     /** A message that has this much is full. */
     private static final int MESSAGE_BYTES = 128 << 10;
 
@@ -40,7 +40,7 @@ public final class Gatherer<E extends Gatherer.Item, M> {
     }
 
     /** @param out not started yet, so that it can tell when the other side takes more */
-    public Gatherer(CallStreamObserver<M> out, Function<List<E>, M> message) {
+    public MessageBatcher(CallStreamObserver<M> out, Function<List<E>, M> message) {
         this.out = out;
         this.message = message;
         out.setOnReadyHandler(this::look);

@@ -9,12 +9,12 @@ import java.util.Set;
  * The headers of a request that say something. Several clients send one without a value where they were given none, which Amazon takes as if
  * it weren't there.
  */
-final class GivenHeaders {
+final class NonEmptyHeaders {
     /** Where an empty value is more likely a mistake, and overlooking it would store something else than was meant. */
     private static final Set<String> NEVER_OVERLOOKED =
             Set.of("content-md5", "x-amz-copy-source", "x-amz-rename-source", "x-amz-write-offset-bytes");
 
-    private GivenHeaders() {}
+    private NonEmptyHeaders() {}
 
     static Headers of(String method, Headers sent) {
         Headers.Builder given = null;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Reads of one range from several places, each into a buffer of its own: whoever is late gives its buffer back and touches nobody else's.
  * Places of other processes are read on virtual threads, and those of this process on the caller's. Started, awaited and ended by one thread.
  */
-final class CopyRace implements AutoCloseable {
+final class HedgedRead implements AutoCloseable {
     private final Source source;
 
     /** Guarded by this, as is the next. */
@@ -39,7 +39,7 @@ final class CopyRace implements AutoCloseable {
             @Nullable ChunkException failure,
             long nanos) {}
 
-    CopyRace(Source source) {
+    HedgedRead(Source source) {
         this.source = source;
     }
 
@@ -100,7 +100,7 @@ final class CopyRace implements AutoCloseable {
     @Override
     public synchronized void close() {
         over = true;
-        finished.forEach(CopyRace::giveBack);
+        finished.forEach(HedgedRead::giveBack);
         finished.clear();
     }
 }

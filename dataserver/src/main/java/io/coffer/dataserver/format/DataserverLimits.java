@@ -3,7 +3,7 @@ package io.coffer.dataserver.format;
 import io.coffer.common.chunk.ChunkDescriptor;
 
 /** The bounds of the dataserver. */
-public final class Limits {
+public final class DataserverLimits {
     /** A segment of a large disk; the unit in which space is preallocated and recycled. */
     public static final long DEFAULT_SEGMENT_BYTES = 256L << 20;
 
@@ -133,5 +133,5 @@ public final class Limits {
     /** The longest record: a chunk of the greatest length with its table. */
     public static final long MAX_RECORD_BYTES = RecordLayout.recordBytes(ChunkDescriptor.MAX_LENGTH);
 
-    private Limits() {}
+    private DataserverLimits() {}
 }

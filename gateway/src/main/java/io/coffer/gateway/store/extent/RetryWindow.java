@@ -4,7 +4,7 @@ import io.coffer.common.chunk.ChunkException;
 import java.time.Duration;
 
 /** How long a read or a write goes on trying while nobody can be asked: this node may have been cut off itself. Used by one thread. */
-final class Patience {
+final class RetryWindow {
     private static final Duration WHOLE = Duration.ofSeconds(3);
     private static final Duration PAUSE = Duration.ofMillis(100);
 

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * Asks the system group for buckets, once for all who want to know the same at the same time. Who comes while a question is under way waits
  * for the next one, because an answer must not be older than the request that it is for; so nothing is remembered either. Thread-safe.
  */
-final class BucketQuestions {
+final class BucketLookups {
     private final MetadataService metadata;
     private final ConcurrentHashMap<BucketName, Queue> queues = new ConcurrentHashMap<>();
 
-    BucketQuestions(MetadataService metadata) {
+    BucketLookups(MetadataService metadata) {
         this.metadata = metadata;
     }
 

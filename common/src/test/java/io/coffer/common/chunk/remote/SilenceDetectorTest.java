@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class HearingTest {
-    private static final long TICK = Limits.TICK.toNanos();
-    private static final int TICKS_OF_SILENCE = (int) (Limits.SILENCE.toNanos() / TICK);
+class SilenceDetectorTest {
+    private static final long TICK = ChunkClientLimits.TICK.toNanos();
+    private static final int TICKS_OF_SILENCE = (int) (ChunkClientLimits.SILENCE.toNanos() / TICK);
 
-    private final Hearing hearing = new Hearing(0);
+    private final SilenceDetector hearing = new SilenceDetector(0);
 
     @Test
     void aPeerThatSaysNothingForLongIsSilent() {

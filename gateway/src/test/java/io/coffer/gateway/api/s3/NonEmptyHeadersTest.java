@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** What headers mean that are empty, missing, or about a body that isn't there. */
-final class GivenHeadersTest {
+final class NonEmptyHeadersTest {
     @AutoClose
     private final PipelineFixture fixture = new PipelineFixture();
 

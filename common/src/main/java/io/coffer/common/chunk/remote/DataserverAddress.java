@@ -3,7 +3,7 @@ package io.coffer.common.chunk.remote;
 import io.coffer.common.id.NodeId;
 
 /** A dataserver and where it is. */
-record Peer(NodeId node, String host, int port) {
+record DataserverAddress(NodeId node, String host, int port) {
     private static final int MAX_PORT = 65_535;
 
     /**
@@ -11,7 +11,7 @@ record Peer(NodeId node, String host, int port) {
      *
      * @param address {@code host:port}, with brackets around an IPv6 address
      */
-    static Peer of(NodeId node, String address) {
+    static DataserverAddress of(NodeId node, String address) {
         int colon = address.lastIndexOf(':');
         if (colon <= 0) {
             throw new IllegalArgumentException("not an address: " + address);
@@ -24,7 +24,7 @@ record Peer(NodeId node, String host, int port) {
         if (port < 1 || port > MAX_PORT) {
             throw new IllegalArgumentException("not a port: " + address);
         }
-        return new Peer(node, host, port);
+        return new DataserverAddress(node, host, port);
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.coffer.common.chunk.remote;
 import java.time.Duration;
 
 /** The bounds of the client. */
-final class Limits {
+final class ChunkClientLimits {
     /** Requests that carry more go over the connections for bulk, so that short ones needn't queue behind them. */
     static final long MAX_SMALL_BYTES = 64 << 10;
 
@@ -39,5 +39,5 @@ final class Limits {
     /** Before a dataserver's files are tried again after they could not be opened. */
     static final Duration LOCAL_RETRY = Duration.ofMinutes(1);
 
-    private Limits() {}
+    private ChunkClientLimits() {}
 }

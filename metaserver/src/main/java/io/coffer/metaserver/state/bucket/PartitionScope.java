@@ -5,20 +5,20 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.PartitionRef;
 import io.coffer.common.metadata.bucket.Versioning;
-import io.coffer.metaserver.state.Limits;
 import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 import java.util.function.UnaryOperator;
 
 /** What a command of one partition works in: the rows, the time, the partition and its counters. */
-public final class Scope {
+public final class PartitionScope {
     private final Transaction tx;
     private final Stamp stamp;
     private final StoredPartition partition;
     private final byte[] counterRow;
 
-    private Scope(Transaction tx, Stamp stamp, StoredPartition partition) {
+    private PartitionScope(Transaction tx, Stamp stamp, StoredPartition partition) {
         this.tx = tx;
         this.stamp = stamp;
         this.partition = partition;
@@ -26,24 +26,25 @@ public final class Scope {
     }
 
     /** Refuses what the partition doesn't hold any more, or never held. */
-    public static Scope enter(Transaction tx, Stamp stamp, PartitionRef ref) throws RefusedException {
-        return new Scope(tx, stamp, Partitions.require(tx, ref));
+    public static PartitionScope enter(Transaction tx, Stamp stamp, PartitionRef ref) throws RefusedException {
+        return new PartitionScope(tx, stamp, Partitions.require(tx, ref));
     }
 
-    public static Scope enter(Transaction tx, Stamp stamp, PartitionRef ref, String key) throws RefusedException {
-        Scope scope = enter(tx, stamp, ref);
+    public static PartitionScope enter(Transaction tx, Stamp stamp, PartitionRef ref, String key)
+            throws RefusedException {
+        PartitionScope scope = enter(tx, stamp, ref);
         scope.checkKey(key);
         return scope;
     }
 
     /** Of a partition that nobody else works in any more. */
-    public static Scope ofClosed(Transaction tx, Stamp stamp, StoredPartition partition) {
-        return new Scope(tx, stamp, partition);
+    public static PartitionScope ofClosed(Transaction tx, Stamp stamp, StoredPartition partition) {
+        return new PartitionScope(tx, stamp, partition);
     }
 
     public void checkKey(String key) throws RefusedException {
         int bytes = Keys.utf8(key).length;
-        if (bytes == 0 || bytes > Limits.MAX_KEY_BYTES) {
+        if (bytes == 0 || bytes > StateLimits.MAX_KEY_BYTES) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "a key of " + bytes + " bytes");
         }
         if (!partition.contains(key)) {

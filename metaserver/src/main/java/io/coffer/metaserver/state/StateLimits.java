@@ -4,7 +4,7 @@ import io.coffer.common.id.ExtentId;
 import java.time.Duration;
 
 /** The bounds of the rules and of what is stored. All replicas must agree on them: a change needs a new cluster version. */
-public final class Limits {
+public final class StateLimits {
     /** How long a request id is remembered: far above a gateway's deadline, so that no repeat is applied twice. */
     public static final Duration REQUEST_WINDOW = Duration.ofMinutes(10);
 
@@ -96,5 +96,5 @@ public final class Limits {
     /** Missed writes in one command. */
     public static final int MAX_MISSED_WRITES = 1000;
 
-    private Limits() {}
+    private StateLimits() {}
 }

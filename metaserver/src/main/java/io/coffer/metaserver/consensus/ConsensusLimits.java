@@ -3,7 +3,7 @@ package io.coffer.metaserver.consensus;
 import java.time.Duration;
 
 /** The bounds of this package. */
-final class Limits {
+final class ConsensusLimits {
     /** Bytes of one log entry: Ratis refuses more. The largest command, a completion of 10,000 parts, is a third of it. */
     static final int ENTRY_BYTES = 4 << 20;
 
@@ -98,5 +98,5 @@ final class Limits {
     /** How long a leader with damaged files waits for another member to take over. */
     static final Duration DAMAGED_HAND_OVER = Duration.ofSeconds(3);
 
-    private Limits() {}
+    private ConsensusLimits() {}
 }

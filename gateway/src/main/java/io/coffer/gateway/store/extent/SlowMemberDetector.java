@@ -3,7 +3,7 @@ package io.coffer.gateway.store.extent;
 import java.time.Duration;
 
 /** Adds up how long each member of a volume has kept the writer of an extent waiting, to find one that holds up all others. Used by one thread. */
-final class Laggards {
+final class SlowMemberDetector {
     /** Less than this is no reason to lose a chunk for a while. */
     private static final long LEAST_NANOS = Duration.ofMillis(800).toNanos();
 
@@ -13,7 +13,7 @@ final class Laggards {
     private final long[] waitedNanos;
     private long allNanos;
 
-    Laggards(int members) {
+    SlowMemberDetector(int members) {
         this.waitedNanos = new long[members];
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Chooses a certificate for the host name that a client asks for. One that is valid comes before one that isn't, one that has the very name
  * before a wildcard, and then the one that ends last. Immutable.
  */
-final class ShownCertificates {
+final class CertificateSelector {
     private final Loaded first;
     private final Map<String, Loaded> others;
     private final Instant now;
@@ -48,7 +48,7 @@ final class ShownCertificates {
      * @param first for clients that ask for no name, or for one that no certificate has
      * @param others by their labels
      */
-    ShownCertificates(Loaded first, Map<String, Loaded> others, Instant now) {
+    CertificateSelector(Loaded first, Map<String, Loaded> others, Instant now) {
         this.first = first;
         this.others = new TreeMap<>(others);
         this.now = now;

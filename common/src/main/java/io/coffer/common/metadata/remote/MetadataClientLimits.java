@@ -3,7 +3,7 @@ package io.coffer.common.metadata.remote;
 import java.time.Duration;
 
 /** The bounds of this package. */
-final class Limits {
+final class MetadataClientLimits {
     /** A connection that owes an answer and was silent for this long is asked whether it is alive. */
     static final Duration SILENCE = Duration.ofMillis(500);
 
@@ -38,5 +38,5 @@ final class Limits {
     /** An answer that is longer isn't decoded on the thread that reads it. */
     static final int SHORT_ANSWER_BYTES = 32 << 10;
 
-    private Limits() {}
+    private MetadataClientLimits() {}
 }

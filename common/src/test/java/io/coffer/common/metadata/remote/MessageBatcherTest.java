@@ -13,15 +13,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-final class GathererTest {
+final class MessageBatcherTest {
     private final Stream out = new Stream();
     private final AtomicInteger left = new AtomicInteger();
-    private final Gatherer<Sent, List<Integer>> gatherer = new Gatherer<>(
+    private final MessageBatcher<Sent, List<Integer>> gatherer = new MessageBatcher<>(
             out,
             items ->
                     items.stream().map(item -> item.content().getValue().size()).toList());
 
-    private final class Sent implements Gatherer.Item {
+    private final class Sent implements MessageBatcher.Item {
         private final BytesValue content;
 
         Sent(int bytes) {

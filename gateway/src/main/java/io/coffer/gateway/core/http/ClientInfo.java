@@ -18,17 +18,18 @@ import org.jspecify.annotations.Nullable;
  * @param certificates what the client has shown if it was asked, its own first; it holds that one's key, but nobody has checked who issued it
  * @param cipher the cipher suite; empty unless this server has ended the client's TLS
  */
-public record Peer(InetSocketAddress address, @Nullable String tls, List<X509Certificate> certificates, String cipher) {
+public record ClientInfo(
+        InetSocketAddress address, @Nullable String tls, List<X509Certificate> certificates, String cipher) {
     /** The version of TLS of a client of which only the scheme is known. */
     static final String UNKNOWN_TLS = "";
 
     private static final String PROTOCOL = "TLSv";
 
-    public Peer(InetSocketAddress address, @Nullable String tls, List<X509Certificate> certificates) {
+    public ClientInfo(InetSocketAddress address, @Nullable String tls, List<X509Certificate> certificates) {
         this(address, tls, certificates, "");
     }
 
-    public Peer(InetSocketAddress address, @Nullable String tls) {
+    public ClientInfo(InetSocketAddress address, @Nullable String tls) {
         this(address, tls, List.of());
     }
 
@@ -38,17 +39,17 @@ public record Peer(InetSocketAddress address, @Nullable String tls, List<X509Cer
     }
 
     /** Of a connection that has sent its first request: nothing of this changes any more. */
-    static Peer of(Channel channel) {
+    static ClientInfo of(Channel channel) {
         ProxyHeader.Client client = ProxyHeader.client(channel);
         if (client == null) {
-            return new Peer(
+            return new ClientInfo(
                     (InetSocketAddress) channel.remoteAddress(), tls(channel), certificates(channel), cipher(channel));
         }
         // Where the load balancer has ended the client's TLS, a certificate on this connection would be the load
         // balancer's own.
         return client.tellsTls()
-                ? new Peer(client.address(), client.tls())
-                : new Peer(client.address(), tls(channel), certificates(channel), cipher(channel));
+                ? new ClientInfo(client.address(), client.tls())
+                : new ClientInfo(client.address(), tls(channel), certificates(channel), cipher(channel));
     }
 
     private static List<X509Certificate> certificates(Channel channel) {

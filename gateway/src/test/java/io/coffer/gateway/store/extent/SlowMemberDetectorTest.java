@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class LaggardsTest {
+class SlowMemberDetectorTest {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
-    private final Laggards laggards = new Laggards(6);
+    private final SlowMemberDetector laggards = new SlowMemberDetector(6);
 
     @Test
     void aMemberThatHoldsUpTheOthersIsOneOnceThatAddsUp() {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * What the owners of a bucket and of an object say about one request: the bucket's policy, access control lists, public-access blocks, and
  * that whoever began an upload may end it. Where lists count, only an object's owner says who may read it and its grants. Used by the request's thread.
  */
-final class BucketRules implements ResourceRules {
+final class BucketPermissions implements ResourceRules {
     /** Who may write into a bucket may delete its own objects there. */
     private static final String DELETE = "s3:DeleteObject";
 
@@ -69,7 +69,7 @@ final class BucketRules implements ResourceRules {
     }
 
     /** @param owner whether the sender belongs to the account that owns the bucket */
-    BucketRules(
+    BucketPermissions(
             Cluster cluster,
             AccessQuestion request,
             Bucket bucket,

@@ -3,7 +3,7 @@ package io.coffer.gateway.store.extent;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The bound on copies of bytes that are kept until they are durable, over all requests. Thread-safe. */
-final class KeptBytes {
+final class RetryBudget {
     /** Of one extent: what is longer has no second try once it is under way. */
     static final int PER_EXTENT = 1 << 20;
 

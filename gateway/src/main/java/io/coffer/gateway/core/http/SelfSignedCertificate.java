@@ -30,7 +30,7 @@ import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 
 /** A certificate that nobody vouches for but its owner: what HTTPS starts with when none was given. */
-final class SelfMadeCertificate {
+final class SelfSignedCertificate {
     private static final Duration BACKDATED = Duration.ofDays(1);
 
     /** The longest that Apple's and Mozilla's clients take. */
@@ -38,7 +38,7 @@ final class SelfMadeCertificate {
 
     private static final int SERIAL_BITS = 127;
 
-    private SelfMadeCertificate() {}
+    private SelfSignedCertificate() {}
 
     /** @param hosts names and addresses, the first of which becomes the subject */
     static TlsIdentity make(List<String> hosts, Instant now) throws IOException {

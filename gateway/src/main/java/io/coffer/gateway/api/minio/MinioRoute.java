@@ -10,7 +10,7 @@ import java.io.IOException;
  * @param path what follows the version, as in {@code /minio/admin/v3/PATH}
  * @param name what the audit log calls it
  */
-record Route(String method, String path, String name, Work work) {
+record MinioRoute(String method, String path, String name, Work work) {
     /** Asks for the rights that it needs before it looks anything up or unseals the body. */
     @FunctionalInterface
     interface Work {

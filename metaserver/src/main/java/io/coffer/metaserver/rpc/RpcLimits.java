@@ -3,7 +3,7 @@ package io.coffer.metaserver.rpc;
 import java.time.Duration;
 
 /** The bounds of this package. */
-final class Limits {
+final class RpcLimits {
     /** Calls that are being worked on, whoever asked: more are turned away. */
     static final int CALLS = 16_384;
 
@@ -43,5 +43,5 @@ final class Limits {
     /** The same for a change of members, which includes that the new one catches up; afterwards it goes on by itself. */
     static final Duration MEMBERS_CHANGE = Duration.ofSeconds(60);
 
-    private Limits() {}
+    private RpcLimits() {}
 }
