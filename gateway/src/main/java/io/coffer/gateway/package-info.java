@@ -1,4 +1,4 @@
-/** Wiring by constructor calls, configuration, the {@code OperationCatalog}. */
+/** The wiring of the gateway, with one class for each layer, and the list of S3 operations. */
 @NullMarked
 package io.coffer.gateway;
 

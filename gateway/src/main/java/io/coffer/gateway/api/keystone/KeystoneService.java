@@ -10,7 +10,7 @@ import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Exchange;
-import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.FrontEnd;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.RequestBodyException;
 import io.coffer.gateway.core.http.RequestHead;
@@ -29,10 +29,10 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The way of every request to Keystone's API: find its route, run it, tell the audit log, answer. It stands in front of another handler,
- * which gets all other requests. Thread-safe; each request runs on a virtual thread of its own.
+ * The front end of Keystone's API. It finds the route, runs it, writes the audit event and answers. Thread-safe; each request runs on a
+ * virtual thread of its own.
  */
-public final class KeystoneService {
+public final class KeystoneService implements FrontEnd {
     private static final Logger LOG = LoggerFactory.getLogger(KeystoneService.class);
 
     private static final String CREDENTIALS = "users/*/credentials/OS-EC2";
@@ -87,24 +87,24 @@ public final class KeystoneService {
                 new Route(both, "DELETE", CREDENTIALS + "/*", "DeleteEc2Credential", keys::delete));
     }
 
-    /** A handler that answers below {@code /v2.0} and {@code /v3}, names these versions at {@code /}, and leaves the rest to {@code next}. */
-    public ExchangeHandler before(ExchangeHandler next) {
-        return exchange -> {
-            RequestHead head = exchange.head();
-            Optional<Version> version =
-                    segments(head.path()).stream().findFirst().flatMap(Version::ofSegment);
-            if (version.isPresent()) {
-                handle(exchange, version.get());
-            } else if (head.target().equals("/")
-                    && method(head).equals("GET")
-                    && !head.headers().contains("Authorization")) {
-                String base = Call.base(exchange);
-                Headers preferred = Headers.of("Location", new Documents(Version.V3, base).root() + "/");
-                send(exchange, ids.nextId(), new Answer(300, preferred, Documents.versions(base), false));
-            } else {
-                next.handle(exchange);
-            }
-        };
+    /** Answers below {@code /v2.0} and {@code /v3}, and lists these versions at {@code /}. */
+    @Override
+    public boolean answer(Exchange exchange) {
+        RequestHead head = exchange.head();
+        Optional<Version> version = segments(head.path()).stream().findFirst().flatMap(Version::ofSegment);
+        if (version.isPresent()) {
+            handle(exchange, version.get());
+            return true;
+        }
+        if (head.target().equals("/")
+                && method(head).equals("GET")
+                && !head.headers().contains("Authorization")) {
+            String base = Call.base(exchange);
+            Headers preferred = Headers.of("Location", new Documents(Version.V3, base).root() + "/");
+            send(exchange, ids.nextId(), new Answer(300, preferred, Documents.versions(base), false));
+            return true;
+        }
+        return false;
     }
 
     private void handle(Exchange exchange, Version version) {

@@ -6,6 +6,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.FrontEnd;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.http.ResponseHead;
@@ -20,61 +21,58 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Picks out of the requests at the S3 address those for MinIO's health routes and for its admin protocol. All others go on to S3, also those
+ * The two front ends for MinIO's health routes and its admin protocol at the S3 address. All other requests go on to S3, also those
  * to a bucket named {@code minio}: only unsigned requests are told the health, and a call of the admin protocol has a signature that S3
  * would not obey. It names no region, or its signer has no such bucket to address. Thread-safe.
  */
-public final class MinioRequests implements ExchangeHandler {
+public final class MinioRequests {
     private static final Logger LOG = LoggerFactory.getLogger(MinioRequests.class);
 
-    private static final String PREFIX = "/minio/";
+    private static final String HEALTH = "/minio/health/";
 
     /** {@code KEY/DATE/REGION/s3/aws4_request} with nothing for the region. */
     private static final Pattern NO_REGION = Pattern.compile("Credential=[^,\\s]+/[0-9]{8}//s3/aws4_request");
 
-    private final ExchangeHandler s3;
     private final RequestParser parser;
     private final ExchangeHandler admin;
     private final Predicate<Request> ofNoBucket;
     private final Supplier<Optional<String>> readiness;
 
     /**
-     * @param s3 what answers everything else
      * @param ofNoBucket whether a request has a valid signature with a region, and its signer can address no bucket named {@code minio}
      * @param readiness why requests can't be served now; empty when they can
      */
     public MinioRequests(
-            ExchangeHandler s3,
-            ExchangeHandler admin,
-            Predicate<Request> ofNoBucket,
-            Hosts hosts,
-            Supplier<Optional<String>> readiness) {
-        this.s3 = s3;
+            ExchangeHandler admin, Predicate<Request> ofNoBucket, Hosts hosts, Supplier<Optional<String>> readiness) {
         this.parser = new RequestParser(hosts);
         this.admin = admin;
         this.ofNoBucket = ofNoBucket;
         this.readiness = readiness;
     }
 
-    @Override
-    public void handle(Exchange exchange) {
+    /** The {@link FrontEnd} of the health routes. */
+    public boolean answerHealth(Exchange exchange) {
         RequestHead head = exchange.head();
-        Request request = head.target().startsWith(PREFIX) ? inPathStyle(head) : null;
-        if (request == null) {
-            s3.handle(exchange);
-            return;
+        if (!head.target().startsWith(HEALTH) || inPathStyle(head) == null) {
+            return false;
         }
         Optional<ResponseHead> health = health(head);
-        if (health.isPresent()) {
-            respond(exchange, health.get());
-        } else if (head.target().startsWith(MinioAdmin.PREFIX) && (lacksRegion(request) || ofNoBucket.test(request))) {
-            admin.handle(exchange);
-        } else {
-            s3.handle(exchange);
-        }
+        health.ifPresent(answer -> respond(exchange, answer));
+        return health.isPresent();
     }
 
-    /** Null if the host name tells the bucket, so that the whole path is a key. */
+    /** The {@link FrontEnd} of the admin protocol. */
+    public boolean answerAdmin(Exchange exchange) {
+        RequestHead head = exchange.head();
+        Request request = head.target().startsWith(MinioAdmin.PREFIX) ? inPathStyle(head) : null;
+        if (request == null || !(lacksRegion(request) || ofNoBucket.test(request))) {
+            return false;
+        }
+        admin.handle(exchange);
+        return true;
+    }
+
+    /** Returns null if the host name names the bucket, so that the whole path is a key. */
     private @Nullable Request inPathStyle(RequestHead head) {
         try {
             Request request = parser.parse(head.method(), head.target(), head.headers());

@@ -2,19 +2,19 @@ package io.coffer.gateway.api.s3;
 
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Exchange;
-import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.FrontEnd;
 import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.SwitchSource;
 
 /**
- * Keeps plain HTTP from the protocols that share the S3 address, such as IAM, if the cluster takes HTTPS only. Such a request goes to the
- * S3 service, which refuses it like any other.
+ * Withholds plain HTTP from protocols that share the S3 address, such as IAM, if the cluster accepts only HTTPS. Such a request goes on to
+ * S3, which refuses it like any other.
  */
-public record HttpsOnly(SwitchSource switches, S3Service s3, ExchangeHandler protocols) implements ExchangeHandler {
+public record HttpsOnly(SwitchSource switches, FrontEnd protocols) implements FrontEnd {
     @Override
-    public void handle(Exchange exchange) {
-        (exchange.peer().secure() || takesPlainHttp() ? protocols : s3).handle(exchange);
+    public boolean answer(Exchange exchange) {
+        return (exchange.peer().secure() || takesPlainHttp()) && protocols.answer(exchange);
     }
 
     private boolean takesPlainHttp() {

@@ -2,52 +2,46 @@ package io.coffer.gateway.core.host;
 
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.FrontEnd;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a request to S3, to the delivery host or to the website, by its host name alone. It stands in front of everything else, so that no
- * path, method or signature leads from a delivery or website host to another protocol. Thread-safe.
+ * Sends a request to a delivery host or a website by its host name alone. It is the first front end, so that no path, method or signature
+ * leads from such a host to another protocol. It leaves S3 hosts and unknown hosts to the next front end. Thread-safe.
  */
-public final class HostRouter implements ExchangeHandler {
+public final class HostRouter implements FrontEnd {
     private final Hosts hosts;
     private final Supplier<Map<String, HostMatch>> domains;
-    private final ExchangeHandler s3;
     private final BucketHost delivery;
     private final BucketHost website;
 
-    /**
-     * @param domains the own domains of sites, by their names in lower case; a name that the configuration describes is never one
-     * @param s3 what answers at the S3 hosts, and at every host that is unknown
-     */
-    public HostRouter(
-            Hosts hosts,
-            Supplier<Map<String, HostMatch>> domains,
-            ExchangeHandler s3,
-            BucketHost delivery,
-            BucketHost website) {
+    /** @param domains the custom domains of sites, by their names in lower case; a name that the configuration describes is never one */
+    public HostRouter(Hosts hosts, Supplier<Map<String, HostMatch>> domains, BucketHost delivery, BucketHost website) {
         this.hosts = hosts;
         this.domains = domains;
-        this.s3 = s3;
         this.delivery = delivery;
         this.website = website;
     }
 
-    /** The same for a listener that serves delivery and website hosts, and nothing else. */
-    public HostRouter withoutS3() {
-        return new HostRouter(hosts, domains, NoSuchHost::answer, delivery, website);
+    /** Returns the handler of a listener that serves nothing but delivery hosts and websites. */
+    public ExchangeHandler withoutS3() {
+        return before(NoSuchHost::answer);
     }
 
     @Override
-    public void handle(Exchange exchange) {
+    public boolean answer(Exchange exchange) {
         HostMatch host = match(exchange.head().headers().first("host"));
         switch (host.kind()) {
-            case S3 -> s3.handle(exchange);
+            case S3 -> {
+                return false;
+            }
             case DELIVERY -> delivery.handle(exchange, host);
             case WEBSITE -> website.handle(exchange, host);
         }
+        return true;
     }
 
     private HostMatch match(@Nullable String host) {

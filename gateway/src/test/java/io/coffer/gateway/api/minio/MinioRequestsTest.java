@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.FrontEnd;
 import io.coffer.gateway.core.http.Headers;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,12 +22,13 @@ final class MinioRequestsTest {
     private final List<String> reachedS3 = new ArrayList<>();
     private final List<String> reachedAdmin = new ArrayList<>();
     private Optional<String> notReady = Optional.empty();
-    private final ExchangeHandler requests = new MinioRequests(
-            exchange -> reachedS3.add(exchange.head().target()),
+    private final MinioRequests minio = new MinioRequests(
             exchange -> reachedAdmin.add(exchange.head().target()),
             _ -> false,
             Hosts.ofDomains(List.of("s3.example.com")),
             () -> notReady);
+    private final ExchangeHandler requests = FrontEnd.firstOf(minio::answerHealth, minio::answerAdmin)
+            .before(exchange -> reachedS3.add(exchange.head().target()));
 
     private FakeExchange run(String method, String target, String... headers) {
         Headers.Builder all = new Headers.Builder();

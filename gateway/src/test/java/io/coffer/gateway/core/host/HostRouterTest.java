@@ -5,6 +5,7 @@ import static io.coffer.gateway.core.host.HostMatch.Kind.WEBSITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.gateway.api.s3.FakeExchange;
+import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.SwitchSource;
@@ -27,9 +28,9 @@ final class HostRouterTest {
             () -> Map.of(
                     "www.example.org", new HostMatch(WEBSITE, "own", null, null),
                     "photos.example.com", new HostMatch(DELIVERY, "thief", null, null)),
-            _ -> reached.add("s3"),
             (_, host) -> reached.add("delivery " + host.bucketName()),
             (_, host) -> reached.add("website " + host.bucketName()));
+    private final ExchangeHandler endpoint = router.before(_ -> reached.add("s3"));
 
     private static FakeExchange request(String host) {
         return new FakeExchange("POST", "/minio/admin/v3/info?Action=ListUsers", Headers.of("Host", host), new byte[0]);
@@ -46,16 +47,16 @@ final class HostRouterTest {
         "[::1]:9000, s3"
     })
     void theHostAloneDecidesWhatAnswers(String host, String expected) {
-        router.handle(request(host));
+        endpoint.handle(request(host));
         assertThat(reached).containsExactly(expected);
     }
 
     @Test
     void changedSwitchesAreFollowedUnlessTheyAreBad() {
         switches = Switches.of(Layer.ofLines("website.hosts={bucket}.cdn.{domain}"));
-        router.handle(request("photos.cdn.example.com"));
+        endpoint.handle(request("photos.cdn.example.com"));
         switches = Switches.of(Layer.ofLines("website.hosts={bucket}.example.com"));
-        router.handle(request("photos.cdn.example.com"));
+        endpoint.handle(request("photos.cdn.example.com"));
         assertThat(reached).containsExactly("website photos", "website photos");
     }
 

@@ -14,7 +14,7 @@ import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Exchange;
-import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.FrontEnd;
 import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.RequestBodyException;
@@ -37,10 +37,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way of every request to IAM and STS: read the parameters, find the action, authenticate, wait for a turn, run the action, send its answer. It stands in
- * front of another handler, which gets all other requests. Thread-safe; each request runs on a virtual thread of its own.
+ * The front end of IAM and STS. It reads the parameters, finds the action, authenticates, waits for a turn, runs the action and sends its
+ * answer. Thread-safe; each request runs on a virtual thread of its own.
  */
-public final class QueryService {
+public final class QueryService implements FrontEnd {
     private static final Logger LOG = LoggerFactory.getLogger(QueryService.class);
 
     /** The services that the scope of a signature may name. */
@@ -72,13 +72,9 @@ public final class QueryService {
         this.apis = List.copyOf(apis);
     }
 
-    /** A handler that answers the requests of the query protocol and leaves the others to {@code next}. */
-    public ExchangeHandler before(ExchangeHandler next) {
-        return exchange -> {
-            if (!QueryTraits.mayBeQuery(exchange.head()) || !handle(exchange)) {
-                next.handle(exchange);
-            }
-        };
+    @Override
+    public boolean answer(Exchange exchange) {
+        return QueryTraits.mayBeQuery(exchange.head()) && handle(exchange);
     }
 
     /** Returns false, without an answer, for a form that turns out to have no action. S3 refuses that by its head. */

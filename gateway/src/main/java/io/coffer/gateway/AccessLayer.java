@@ -1,0 +1,66 @@
+package io.coffer.gateway;
+
+import io.coffer.gateway.access.auth.AccountBlocks;
+import io.coffer.gateway.access.auth.Authorizer;
+import io.coffer.gateway.access.auth.ClusterCredentials;
+import io.coffer.gateway.access.auth.CredentialSource;
+import io.coffer.gateway.access.auth.FlatRights;
+import io.coffer.gateway.access.auth.PublicAccess;
+import io.coffer.gateway.access.auth.ResourceFacts;
+import io.coffer.gateway.access.auth.StoredFacts;
+import io.coffer.gateway.access.encryption.ObjectEncryption;
+import io.coffer.gateway.access.federation.Federation;
+import io.coffer.gateway.access.grants.AccessLists;
+import io.coffer.gateway.access.grants.KnownAccounts;
+import io.coffer.gateway.access.identity.AccountKeys;
+import io.coffer.gateway.access.identity.Identities;
+import io.coffer.gateway.access.settings.NewBuckets;
+import io.coffer.gateway.access.settings.ProfileChanges;
+import io.coffer.gateway.access.settings.Profiles;
+import io.coffer.gateway.access.share.Shares;
+import io.coffer.gateway.core.audit.AuditLog;
+import io.coffer.gateway.core.audit.RefusalLog;
+import io.coffer.gateway.core.host.Hosts;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.time.InstantSource;
+
+/** Wires the layer {@code access}: identities, their settings, and the decisions on their requests. */
+final class AccessLayer {
+    final AuditLog audit;
+    final Profiles profiles;
+    final ProfileChanges profileChanges;
+    final NewBuckets newBuckets;
+    final Hosts hosts;
+    final AccountBlocks blocks;
+    final ResourceFacts facts;
+    final Shares shares;
+    final Authorizer authorizer;
+    final AccessLists acls;
+    final ObjectEncryption encryption;
+    final ClusterCredentials credentials;
+    final CredentialSource signers;
+    final Identities identities;
+    final Federation federation;
+    final AccountKeys accounts;
+
+    AccessLayer(Gateway.Settings settings, Gateway.Parts parts, StoreLayer store) {
+        InstantSource clock = parts.clock();
+        MetadataService metadata = store.metadata;
+        audit = parts.audit().and(new RefusalLog(clock));
+        profiles = new Profiles(metadata, store.documents, settings.switches(), clock);
+        profileChanges = new ProfileChanges(metadata, profiles, store.bucketChanges);
+        newBuckets = new NewBuckets(metadata, profiles);
+        hosts = new Hosts(profiles, settings.s3().baseDomains());
+        blocks = new AccountBlocks(metadata, clock);
+        facts = new StoredFacts(metadata, store.documents, blocks, store.keys, profiles);
+        shares = Shares.of(settings.s3().maxConnections(), store.buckets::tenantOf);
+        authorizer = new Authorizer(facts, shares);
+        acls = new AccessLists(metadata, store.documents, new KnownAccounts(metadata), new PublicAccess(facts));
+        encryption = new ObjectEncryption(store.keys, settings.encryption().customerKeys(), parts.secrets());
+        credentials = new ClusterCredentials(metadata, parts.sealer(), clock);
+        signers = new FlatRights(credentials, profiles);
+        identities = Identities.of(metadata, credentials, parts.sealer(), profiles, clock, parts.secrets(), shares);
+        federation = new Federation(parts.federation(), parts.outbound(), identities, audit, clock);
+        accounts = new AccountKeys(metadata, parts.sealer(), parts.secrets());
+    }
+}

@@ -1,0 +1,240 @@
+package io.coffer.gateway;
+
+import static io.coffer.gateway.core.http.FrontEnd.firstOf;
+
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.ChunkStore;
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.id.NodeId;
+import io.coffer.gateway.access.auth.Authenticator;
+import io.coffer.gateway.access.auth.Authorizer;
+import io.coffer.gateway.access.auth.PublicAccess;
+import io.coffer.gateway.access.identity.KeyUses;
+import io.coffer.gateway.access.request.RequestIds;
+import io.coffer.gateway.access.request.RequestObserver;
+import io.coffer.gateway.api.admin.AdminService;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.iam.IamActions;
+import io.coffer.gateway.api.iam.OwnBucketPolicies;
+import io.coffer.gateway.api.iam.query.QueryService;
+import io.coffer.gateway.api.iam.sts.StsActions;
+import io.coffer.gateway.api.keystone.KeystoneService;
+import io.coffer.gateway.api.minio.MinioAdmin;
+import io.coffer.gateway.api.minio.MinioRequests;
+import io.coffer.gateway.api.minio.ServerInfo;
+import io.coffer.gateway.api.s3.HttpsOnly;
+import io.coffer.gateway.api.s3.S3Service;
+import io.coffer.gateway.api.s3.operation.Operation;
+import io.coffer.gateway.api.s3.operation.SystemFiles;
+import io.coffer.gateway.api.web.CrossOrigin;
+import io.coffer.gateway.api.web.DeliveryHost;
+import io.coffer.gateway.api.web.Serving;
+import io.coffer.gateway.api.web.Visits;
+import io.coffer.gateway.api.web.Websites;
+import io.coffer.gateway.core.host.BucketHost;
+import io.coffer.gateway.core.host.HostRouter;
+import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.FrontEnd;
+import io.coffer.gateway.core.switches.SigV2;
+import io.coffer.gateway.feature.delivery.DeliveryAccess;
+import io.coffer.gateway.feature.delivery.ObjectServer;
+import io.coffer.gateway.feature.delivery.PublicAddresses;
+import io.coffer.gateway.feature.website.AnonymousVisitors;
+import io.coffer.gateway.feature.website.SiteRules;
+import io.coffer.gateway.store.object.BucketCreation;
+import io.coffer.gateway.store.object.BucketLister;
+import io.coffer.gateway.store.placement.UsableSpace;
+import java.util.List;
+import java.util.Optional;
+
+/** Wires the layer {@code api}. The constructor lists the front ends of each address in the order in which they see a request. */
+final class ApiLayer {
+    private final Gateway.Settings settings;
+    private final Gateway.Parts parts;
+    private final StoreLayer store;
+    private final AccessLayer access;
+    private final FeatureLayer features;
+
+    final RequestIds ids;
+    final S3Service s3;
+    final Serving serving;
+    final ExchangeHandler s3Address;
+    final ExchangeHandler sitesAddress;
+    final ExchangeHandler adminAddress;
+
+    ApiLayer(
+            Gateway.Settings settings,
+            Gateway.Parts parts,
+            StoreLayer store,
+            AccessLayer access,
+            FeatureLayer features) {
+        this.settings = settings;
+        this.parts = parts;
+        this.store = store;
+        this.access = access;
+        this.features = features;
+        ids = new RequestIds(parts.clock(), parts.random());
+        s3 = s3();
+        serving = serving();
+        HostRouter sites = sites();
+        MinioRequests minio = minio();
+        FrontEnd iamAndSts = iamAndSts();
+        FrontEnd keystone = new KeystoneService(ids, access.identities, access.audit, parts.clock());
+
+        s3Address = firstOf(sites, minio::answerHealth, httpsOnly(minio::answerAdmin, iamAndSts))
+                .before(s3);
+        sitesAddress = sites.withoutS3();
+        adminAddress = firstOf(iamAndSts, keystone).before(admin());
+    }
+
+    private FrontEnd httpsOnly(FrontEnd... protocols) {
+        return new HttpsOnly(access.profiles, firstOf(protocols));
+    }
+
+    private S3Service s3() {
+        KeyUses uses = access.identities.uses();
+        RequestObserver observer = request -> {
+            parts.observer().answered(request);
+            uses.note(request.identity(), request.remote(), "s3", parts.clock().millis());
+        };
+        return new S3Service(
+                settings.s3(),
+                new S3Service.Parts(
+                        ids,
+                        new Authenticator(settings.auth().withSigV2(SigV2.TRUE), access.signers, access.profiles),
+                        access.authorizer,
+                        store.buckets,
+                        store.documents,
+                        access.profiles,
+                        observer,
+                        access.audit,
+                        features.accessLogs,
+                        access.shares),
+                operations());
+    }
+
+    private List<Operation> operations() {
+        OperationCatalog catalog = new OperationCatalog(new OperationCatalog.Parts(
+                store.metadata,
+                store.reader,
+                store.writer,
+                new BucketLister(store.metadata),
+                new BucketCreation(store.metadata),
+                store.bucketChanges,
+                store.documents,
+                access.authorizer,
+                access.profiles,
+                new PublicAccess(access.facts),
+                access.newBuckets,
+                store.protections,
+                access.encryption,
+                features.accessLogs.configurations(),
+                parts.random()));
+        SystemFiles files = new SystemFiles(
+                store.metadata,
+                access.profileChanges::ofOperators,
+                bucket -> UsableSpace.of(store.maps.get(), store.writer.policyOf(bucket)));
+        return catalog.operations().stream().map(files::around).toList();
+    }
+
+    private Serving serving() {
+        return new Serving(
+                new Visits(
+                        new Visits.Parts(ids, parts.observer(), features.accessLogs, access.audit, parts.clock()),
+                        settings.s3().maxInFlight(),
+                        access.shares,
+                        store.buckets::tenantOf),
+                new CrossOrigin(store.documents),
+                new ObjectServer(features.cache));
+    }
+
+    private HostRouter sites() {
+        DeliveryAccess allowed = features.deliveryAccess;
+        BucketHost delivery = new DeliveryHost(new DeliveryHost.Parts(
+                serving,
+                store.buckets,
+                store.documents,
+                access.profiles,
+                allowed,
+                parts.sealer().sealer()));
+        Authorizer ofVisitors =
+                new Authorizer(AnonymousVisitors.asServed(access.facts, serving.objects()), access.shares);
+        SiteRules rules = new SiteRules(store.documents, allowed, new AnonymousVisitors(ofVisitors, allowed));
+        BucketHost websites = new Websites(
+                new Websites.Parts(serving, store.buckets, new BucketLister(store.metadata), access.profiles, rules));
+        return new HostRouter(access.hosts, features.domains.watch()::hosts, delivery, websites);
+    }
+
+    private MinioRequests minio() {
+        ServerInfo info = new ServerInfo(store.metadata, store.protections, settings.version(), parts.clock());
+        MinioAdmin admin = new MinioAdmin(new MinioAdmin.Parts(
+                ids,
+                settings.auth(),
+                access.identities,
+                store.metadata,
+                info,
+                access.audit,
+                parts.clock(),
+                parts.secrets()));
+        return new MinioRequests(admin, admin::isOfNoBucket, access.hosts, parts.readiness());
+    }
+
+    private QueryService iamAndSts() {
+        Authenticator authenticator =
+                new Authenticator(settings.auth().ofAdmin(QueryService.SIGNING_SERVICES), access.credentials);
+        return new QueryService(
+                new QueryService.Parts(ids, authenticator, access.audit, parts.clock(), access.shares),
+                List.of(
+                        IamActions.of(access.identities, new OwnBucketPolicies(store.buckets, access.facts)),
+                        StsActions.api(access.identities, access.federation)));
+    }
+
+    private AdminService admin() {
+        return new AdminService(new AdminParts(
+                ids,
+                new Authenticator(settings.auth().ofAdmin(AdminService.SIGNING_SERVICES), access.signers),
+                access.hosts,
+                access.audit,
+                store.metadata,
+                this::disksOf,
+                access.accounts,
+                access.identities,
+                access.federation,
+                access.facts,
+                access.profileChanges,
+                access.newBuckets,
+                store.protections,
+                features.domains,
+                access.profiles,
+                store.keys,
+                features.rewraps,
+                new DeliveryParts(
+                        features.stored,
+                        features.deliveryAccess,
+                        new PublicAddresses(settings.s3().baseDomains()),
+                        store.bucketChanges,
+                        store.documents,
+                        access.authorizer,
+                        parts.outbound(),
+                        parts.sealer().sealer()),
+                features.verifier,
+                features.backups,
+                parts.readiness(),
+                parts.copied(),
+                parts.metrics(),
+                parts.authority(),
+                settings.version(),
+                parts.clock(),
+                parts.secrets()));
+    }
+
+    private Optional<List<DiskStatus>> disksOf(NodeId node) {
+        try {
+            Optional<ChunkStore> chunks = parts.stores().of(node);
+            return chunks.isPresent() ? Optional.of(chunks.get().disks()) : Optional.empty();
+        } catch (ChunkException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.coffer.gateway;
+
+import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.common.time.Ticker;
+import io.coffer.gateway.feature.accesslog.AccessLogs;
+import io.coffer.gateway.feature.delivery.DeliveryAccess;
+import io.coffer.gateway.feature.delivery.StoredObjects;
+import io.coffer.gateway.feature.delivery.StoredOwners;
+import io.coffer.gateway.feature.delivery.cache.ObjectCache;
+import io.coffer.gateway.feature.domain.Domains;
+import io.coffer.gateway.feature.rewrap.KeyRewraps;
+import io.coffer.gateway.feature.verify.Verifier;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.time.InstantSource;
+
+/** Wires the layer {@code feature}: capabilities with state or background work of their own. */
+final class FeatureLayer {
+    final KeyRewraps rewraps;
+    final AccessLogs accessLogs;
+    final Domains domains;
+    final StoredObjects stored;
+    final ObjectCache cache;
+    final DeliveryAccess deliveryAccess;
+    final Verifier verifier;
+    final BackupJobs backups;
+
+    FeatureLayer(Gateway.Settings settings, Gateway.Parts parts, StoreLayer store, AccessLayer access) {
+        InstantSource clock = parts.clock();
+        MetadataService metadata = store.metadata;
+        rewraps = new KeyRewraps(new KeyRewraps.Parts(
+                metadata,
+                store.maps,
+                store.keys,
+                clock,
+                parts.secrets(),
+                settings.encryption().rewrapRate()));
+        accessLogs = new AccessLogs(new AccessLogs.Parts(
+                metadata,
+                store.documents,
+                store.bucketChanges,
+                access.facts,
+                access.authorizer,
+                access.acls,
+                store.writer,
+                access.encryption,
+                access.profiles,
+                clock,
+                parts.random()));
+        domains = new Domains(metadata, parts.sealer().sealer(), access.hosts, clock);
+        stored = new StoredObjects(metadata, store.reader, store.keys);
+        cache = new ObjectCache(stored, settings.cache(), clock, Ticker.SYSTEM);
+        deliveryAccess = new DeliveryAccess(new StoredOwners(access.blocks), store.keys, clock);
+        verifier = new Verifier(
+                metadata, store.maps, parts.stores(), Ticker.SYSTEM, parts.secrets(), Verifier.Budget.DEFAULT);
+        backups = new BackupJobs(parts.metadata(), parts.sealer().sealer(), clock, parts.secrets());
+    }
+}

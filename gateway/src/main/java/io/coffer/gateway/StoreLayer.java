@@ -1,0 +1,52 @@
+package io.coffer.gateway;
+
+import io.coffer.common.time.Ticker;
+import io.coffer.gateway.store.extent.ChunkPlaces;
+import io.coffer.gateway.store.extent.StandInCoder;
+import io.coffer.gateway.store.kms.KeyStore;
+import io.coffer.gateway.store.kms.RootKeyWatch;
+import io.coffer.gateway.store.metadata.BucketCache;
+import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.metadata.ClusterMapCache;
+import io.coffer.gateway.store.metadata.DegradedWrites;
+import io.coffer.gateway.store.metadata.MemberHealth;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Protections;
+import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.ObjectReader;
+import io.coffer.gateway.store.object.ObjectWriter;
+import java.time.InstantSource;
+
+/** Wires the layer {@code store}: metadata, objects, buckets and keys, without HTTP. */
+final class StoreLayer {
+    final MetadataService metadata;
+    final ClusterMapCache maps;
+    final DegradedWrites degraded;
+    final ObjectReader reader;
+    final ObjectWriter writer;
+    final StandInCoder coder;
+    final BucketCache buckets;
+    final BucketDocuments documents;
+    final BucketChanges bucketChanges;
+    final Protections protections;
+    final KeyStore keys;
+    final RootKeyWatch rootKeys;
+
+    StoreLayer(Gateway.Settings settings, Gateway.Parts parts) {
+        InstantSource clock = parts.clock();
+        metadata = new MetadataService(parts.metadata(), clock, parts.random(), settings.metadataDeadline());
+        maps = new ClusterMapCache(metadata, clock, parts.map());
+        ChunkPlaces places = new ChunkPlaces(
+                maps, parts.stores(), new MemberHealth(Ticker.SYSTEM), parts.repairs(), settings.location());
+        degraded = new DegradedWrites(metadata);
+        reader = new ObjectReader(metadata, places, parts.buffers());
+        writer = new ObjectWriter(places, reader, degraded, metadata.idClock(), parts.random(), settings.writes());
+        coder = writer.standInCoder(metadata);
+        buckets = new BucketCache(metadata, clock);
+        documents = new BucketDocuments(metadata);
+        bucketChanges = new BucketChanges(metadata, buckets);
+        protections = new Protections(metadata, maps, settings.writes().defaultPolicy(), Protections.VOLUME_PATIENCE);
+        keys = new KeyStore(metadata, parts.roots(), settings.encryption().region(), clock, parts.secrets());
+        rootKeys = new RootKeyWatch(parts.roots(), Ticker.SYSTEM);
+    }
+}
