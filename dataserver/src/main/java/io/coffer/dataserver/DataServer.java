@@ -405,7 +405,7 @@ public final class DataServer implements AutoCloseable {
         ExecutorService copyThreads = RunningRepair.copyThreads(threads);
         ObeyedMaps obeyed = obeying(maps);
         RepairEngine engine = new RepairEngine(
-                new RepairEngine.Surroundings(
+                new RepairEngine.Environment(
                         node, inProcess, stores, obeyed, group, copyThreads, clock, ticker, random),
                 pace,
                 queue);

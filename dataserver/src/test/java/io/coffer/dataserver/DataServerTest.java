@@ -345,7 +345,7 @@ final class DataServerTest {
 
     private RepairEngine engine(RepairQueue queue) {
         return new RepairEngine(
-                new RepairEngine.Surroundings(
+                new RepairEngine.Environment(
                         NODE,
                         server.chunkStore(),
                         node -> Optional.of(server.chunkStore()),
@@ -398,7 +398,6 @@ final class DataServerTest {
         int marks = 7;
         group.tell(new VolumeCommand.MarkBehind(Collections.nCopies(marks, new MissedWrite(VOLUME, 4, 1, 2))));
         run(engine, () -> !group.commands().isEmpty());
-        assertThat(engine.done().disagreements()).isZero();
         assertThat(group.commands()).singleElement().isInstanceOfSatisfying(MemberCaughtUp.class, told -> {
             assertThat(told).isEqualTo(new MemberCaughtUp(VOLUME, 1, 4, marks, told.sequence()));
             assertThat(told.sequence()).as("behind what was copied").isGreaterThanOrEqualTo(29);

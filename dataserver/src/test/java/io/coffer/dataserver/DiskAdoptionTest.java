@@ -162,7 +162,7 @@ final class DiskAdoptionTest {
     }
 
     private void assertServes(DataServer server, Node node) throws Exception {
-        assertThat(member().place()).isEqualTo(new Member.Place(node.id(), disk));
+        assertThat(member().location()).isEqualTo(new Member.Location(node.id(), disk));
         ByteBuffer read = ByteBuffer.allocate(BYTES.length);
         server.chunkStore().read(address(1), 0, read);
         assertThat(read.array()).isEqualTo(BYTES);

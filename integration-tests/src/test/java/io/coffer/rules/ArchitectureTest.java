@@ -218,6 +218,18 @@ final class ArchitectureTest {
                         "ClusterLayout"); // It reads its own file.
     }
 
+    /** A second copy of the rules could call a member complete that lacks an acknowledged extent. */
+    @Test
+    void dataserversLeaveTheRulesOfCompletenessToOneClass() {
+        check(noClasses()
+                .that()
+                .resideInAnyPackage(packages("dataserver"))
+                .should()
+                .callMethodWhere(describe(
+                        "reads a write quorum or the completeness of a move, which Completeness evaluates",
+                        call -> Set.of("writeQuorum", "previousComplete").contains(call.getName()))));
+    }
+
     static Stream<String> libraries() {
         return LIBRARIES.keySet().stream().sorted();
     }

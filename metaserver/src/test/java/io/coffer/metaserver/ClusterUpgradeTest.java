@@ -43,7 +43,7 @@ final class ClusterUpgradeTest {
     @Test
     void theVersionRisesWhenEveryNodeKnowsItAndReachesEveryMember() throws Exception {
         try (MetaCluster cluster = new MetaCluster(directory, 1)) {
-            cluster.versions = KnownVersions.UNTOLD;
+            cluster.versions = KnownVersions.UNREPORTED;
             cluster.start(0);
             cluster.awaitMembers(2, 0);
             cluster.start(1);
@@ -96,7 +96,7 @@ final class ClusterUpgradeTest {
             cluster.awaitMembers(2, 0);
             try (RemoteMetadataClient client = cluster.client()) {
                 assertThat(version(client)).as("of a new cluster").isEqualTo(NEWEST);
-                cluster.versions = KnownVersions.UNTOLD;
+                cluster.versions = KnownVersions.UNREPORTED;
                 cluster.start(1);
                 await().atMost(Servers.PATIENCE).until(() -> !cluster.dismissals.isEmpty());
                 assertThat(cluster.dismissals.getFirst())

@@ -108,8 +108,8 @@ public record ClusterMap(
      * Whether an operator has called a disk lost for good, which takes its path from it. A lost node that drains is no such word: the drain
      * may have begun before it went away.
      */
-    public boolean isAbandoned(Member.Place place) {
-        Disk disk = disks.get(place.disk());
+    public boolean isAbandoned(Member.Location location) {
+        Disk disk = disks.get(location.disk());
         return disk != null && disk.state() == Disk.State.FAILED && disk.path().isEmpty();
     }
 
@@ -150,8 +150,23 @@ public record ClusterMap(
     }
 
     /** Whether a disk has not failed and its node is up. */
-    public boolean answers(Member.Place place) {
-        return RepairStatus.answers(this, place);
+    public boolean answers(Member.Location location) {
+        Node node = nodes.get(location.node());
+        return node != null && node.state() == Node.State.UP && !isGone(location);
+    }
+
+    /** Whether a disk is not expected to return: it has failed, its node is lost, or either is unknown. */
+    public boolean isGone(Member.Location location) {
+        Node node = nodes.get(location.node());
+        Disk disk = disks.get(location.disk());
+        return node == null || node.state() == Node.State.LOST || disk == null || disk.state() == Disk.State.FAILED;
+    }
+
+    /** Counts the members of a volume that are current and not gone. */
+    public int countCurrent(Volume volume) {
+        return (int) volume.members().stream()
+                .filter(member -> member.isCurrent() && !isGone(member.location()))
+                .count();
     }
 
     /** See {@link Disk#isNearlyFull}; false for an unknown disk. */

@@ -28,8 +28,8 @@ public record Exposure(int spare, int missing, int volumes) {
 
     /** Of one volume. */
     public static Exposure of(ClusterMap map, Volume volume) {
-        int whole = RepairStatus.wholeSlots(map, volume);
+        int readable = RepairStatus.readableSlots(map, volume);
         return new Exposure(
-                whole - volume.scheme().readQuorum(), volume.scheme().width() - whole, 1);
+                readable - volume.scheme().readQuorum(), volume.scheme().width() - readable, 1);
     }
 }

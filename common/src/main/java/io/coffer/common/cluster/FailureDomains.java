@@ -142,21 +142,21 @@ public final class FailureDomains {
     private Spread spreadHere(VolumeKind kind) {
         FailureDomain widest = FailureDomain.DISK;
         for (FailureDomain level : FailureDomain.values()) {
-            if (room(level, mostTogether(kind, level), expected)
+            if (room(level, maxPerDomain(kind, level), expected)
                     >= kind.scheme().width()) {
                 widest = level;
                 break;
             }
         }
         FailureDomain level = kind.across() == null ? widest : kind.across();
-        return new Spread(this, level, mostTogether(kind, level), widest);
+        return new Spread(this, level, maxPerDomain(kind, level), widest);
     }
 
     /**
      * The most members of a volume that one domain may have. A code must stay readable when the domain is lost. Copies that are told where to
      * spread must keep their write quorum, if any loss leaves it; other copies each get a domain of their own.
      */
-    private static int mostTogether(VolumeKind kind, FailureDomain level) {
+    private static int maxPerDomain(VolumeKind kind, FailureDomain level) {
         if (level == FailureDomain.DISK) {
             return 1;
         }
@@ -168,9 +168,9 @@ public final class FailureDomains {
     }
 
     /** How many members of one volume fit on some disks if a domain of the level takes at most so many. */
-    public int room(FailureDomain level, int most, Collection<DiskId> disks) {
+    public int room(FailureDomain level, int maxPerDomain, Collection<DiskId> disks) {
         return sizes(level, disks).stream()
-                .mapToInt(size -> Math.min(most, size))
+                .mapToInt(size -> Math.min(maxPerDomain, size))
                 .sum();
     }
 
@@ -192,7 +192,7 @@ public final class FailureDomains {
         Spread spread = spread(kind);
         FailureDomain level = spread.level();
         int width = kind.scheme().width();
-        int room = room(level, spread.most(), disks);
+        int room = room(level, spread.maxPerDomain(), disks);
         if (room >= width) {
             return Optional.empty();
         }
@@ -200,11 +200,11 @@ public final class FailureDomains {
             return Optional.of(
                     "%s needs %s; %s".formatted(kind.scheme(), count(width, FailureDomain.DISK), are(disks.size())));
         }
-        int needed = Math.ceilDiv(width, spread.most());
+        int needed = Math.ceilDiv(width, spread.maxPerDomain());
         int present = sizes(level, disks).size();
         String needs = "%s across %ss needs %s".formatted(kind.scheme(), level, count(needed, level));
-        if (spread.most() > 1) {
-            needs += " with %d disks in all, counting at most %d in each".formatted(width, spread.most());
+        if (spread.maxPerDomain() > 1) {
+            needs += " with %d disks in all, counting at most %d in each".formatted(width, spread.maxPerDomain());
         }
         return Optional.of(needs + "; " + are(present) + (present < needed ? "" : ", with " + room + " such disks"));
     }

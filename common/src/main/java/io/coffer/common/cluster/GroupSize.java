@@ -22,11 +22,11 @@ public final class GroupSize {
         long metaservers = map.nodes().values().stream()
                 .filter(node -> node.role() == Node.Role.METASERVER && !node.draining())
                 .count();
-        boolean bearsTwo = Stream.concat(
+        boolean toleratesTwo = Stream.concat(
                         configured.stream().flatMap(name -> map.policy(name).stream()),
                         map.policies().values().stream())
                 .anyMatch(policy ->
                         Math.max(policy.large().losses(), policy.small().losses()) >= 2);
-        return bearsTwo && metaservers >= FOR_TWO_LOSSES ? FOR_TWO_LOSSES : FOR_ONE_LOSS;
+        return toleratesTwo && metaservers >= FOR_TWO_LOSSES ? FOR_TWO_LOSSES : FOR_ONE_LOSS;
     }
 }

@@ -24,7 +24,7 @@ public record KnownVersions(int oldest, int newest) {
     public static final KnownVersions OWN = new KnownVersions(FIRST, DISK_FAULTS);
 
     /** Those of a program that doesn't tell. */
-    public static final KnownVersions UNTOLD = new KnownVersions(FIRST, FIRST);
+    public static final KnownVersions UNREPORTED = new KnownVersions(FIRST, FIRST);
 
     public KnownVersions {
         if (oldest < FIRST || newest < oldest) {

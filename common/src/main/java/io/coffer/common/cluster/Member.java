@@ -21,7 +21,7 @@ public record Member(
         NodeId node,
         DiskId disk,
         long behindSinceMillis,
-        @Nullable Place previous,
+        @Nullable Location previous,
         boolean previousComplete,
         boolean missedWrites) {
     /** Of a member that has nothing yet. */
@@ -31,7 +31,7 @@ public record Member(
     public static final long BEHIND_AT_ANY_AGE = BEHIND_FROM_THE_START + 1;
 
     /** A disk of a node. */
-    public record Place(NodeId node, DiskId disk) {}
+    public record Location(NodeId node, DiskId disk) {}
 
     public Member {
         if (behindSinceMillis < 0) {
@@ -44,7 +44,7 @@ public record Member(
 
     /** A member without a record of missed writes. */
     public Member(
-            NodeId node, DiskId disk, long behindSinceMillis, @Nullable Place previous, boolean previousComplete) {
+            NodeId node, DiskId disk, long behindSinceMillis, @Nullable Location previous, boolean previousComplete) {
         this(node, disk, behindSinceMillis, previous, previousComplete, false);
     }
 
@@ -53,8 +53,8 @@ public record Member(
         this(node, disk, 0, null, false);
     }
 
-    public Place place() {
-        return new Place(node, disk);
+    public Location location() {
+        return new Location(node, disk);
     }
 
     public boolean isCurrent() {
@@ -81,7 +81,7 @@ public record Member(
     }
 
     /** The same member after a disk has moved to the node of this place; unchanged if it does not use that disk. */
-    public Member with(Place moved) {
+    public Member with(Location moved) {
         return new Member(
                 disk.equals(moved.disk()) ? moved.node() : node,
                 disk,
@@ -116,7 +116,7 @@ public record Member(
                 IdCodec.disk(m.getDisk()),
                 m.getBehindSinceMillis(),
                 m.hasPreviousDisk()
-                        ? new Place(IdCodec.node(m.getPreviousNode()), IdCodec.disk(m.getPreviousDisk()))
+                        ? new Location(IdCodec.node(m.getPreviousNode()), IdCodec.disk(m.getPreviousDisk()))
                         : null,
                 m.getPreviousComplete(),
                 m.getMissedWrites());

@@ -22,11 +22,6 @@ public sealed interface ProtectionScheme {
     /** The number of chunks that it takes to read an extent. */
     int readQuorum();
 
-    /** The least number of members that has one in common with every write quorum. */
-    default int inEveryQuorum() {
-        return width() - writeQuorum() + 1;
-    }
-
     /** The number of members that may be lost without loss of data. */
     default int losses() {
         return width() - readQuorum();

@@ -21,10 +21,10 @@ public record RepairStatus(
         int behind = 0;
         int gone = 0;
         for (Volume volume : map.volumes().values()) {
-            int live = wholeSlots(map, volume);
+            int live = readableSlots(map, volume);
             for (Member member : volume.members()) {
                 behind += member.isCurrent() ? 0 : 1;
-                gone += isGone(map, member.place()) ? 1 : 0;
+                gone += map.isGone(member.location()) ? 1 : 0;
             }
             // A moving member's previous disk may have missed writes, which the map records only from version 6.
             if (live == volume.scheme().width() && volume.members().stream().allMatch(Member::isCurrent)) {
@@ -46,56 +46,43 @@ public record RepairStatus(
      */
     public static boolean isReadable(ClusterMap map, Volume volume) {
         ProtectionScheme scheme = volume.scheme();
-        int whole = 0;
+        int readable = 0;
         int intact = 0;
         for (Member member : volume.members()) {
-            if (isWhole(map, member)) {
-                whole++;
-            } else if (answers(map, member.place())
+            if (isFullyReadable(map, member)) {
+                readable++;
+            } else if (map.answers(member.location())
                     && (member.behindSinceMillis() > Member.BEHIND_AT_ANY_AGE || hasBothDisks(map, member))) {
                 intact++;
             }
         }
         int mayHaveMissed = Math.min(intact, scheme.width() - scheme.writeQuorum());
-        return whole + intact - mayHaveMissed >= scheme.readQuorum();
+        return readable + intact - mayHaveMissed >= scheme.readQuorum();
     }
 
     /** How many slots of a volume can be read whole now. */
-    static int wholeSlots(ClusterMap map, Volume volume) {
-        int whole = 0;
+    static int readableSlots(ClusterMap map, Volume volume) {
+        int readable = 0;
         for (Member member : volume.members()) {
-            whole += isWhole(map, member) ? 1 : 0;
+            readable += isFullyReadable(map, member) ? 1 : 0;
         }
-        return whole;
+        return readable;
     }
 
     /** Whether everything of a slot can be read now: from its member, or with the disk before it while the two have every extent. */
-    private static boolean isWhole(ClusterMap map, Member member) {
-        return answers(map, member.place())
+    private static boolean isFullyReadable(ClusterMap map, Member member) {
+        return map.answers(member.location())
                 && (member.isCurrent() || hasBothDisks(map, member) && !member.missedWrites());
     }
 
     /** Whether a moving member can still read the chunks that its slot acknowledged before the move. */
     private static boolean hasBothDisks(ClusterMap map, Member member) {
-        Member.Place previous = member.previous();
-        return previous != null && member.previousComplete() && answers(map, previous);
-    }
-
-    /** Whether a disk is there, as far as the map says. */
-    static boolean answers(ClusterMap map, Member.Place place) {
-        Node node = map.nodes().get(place.node());
-        return node != null && node.state() == Node.State.UP && !isGone(map, place);
-    }
-
-    /** Whether nobody expects a disk back. */
-    public static boolean isGone(ClusterMap map, Member.Place place) {
-        Node node = map.nodes().get(place.node());
-        Disk disk = map.disks().get(place.disk());
-        return node == null || node.state() == Node.State.LOST || disk == null || disk.state() == Disk.State.FAILED;
+        Member.Location previous = member.previous();
+        return previous != null && member.previousComplete() && map.answers(previous);
     }
 
     /** Whether nothing is left to do. */
-    public boolean isWhole() {
+    public boolean isHealthy() {
         return healthy == volumes;
     }
 }

@@ -20,16 +20,16 @@ public final class Spread {
 
     private final FailureDomains domains;
     private final FailureDomain level;
-    private final int most;
+    private final int maxPerDomain;
 
     /** The levels in the order in which it matters to spread over them. */
     private final List<FailureDomain> priorities;
 
     /** @param widest the widest level at which the cluster can bear the loss of a domain; wider ones matter least */
-    Spread(FailureDomains domains, FailureDomain level, int most, FailureDomain widest) {
+    Spread(FailureDomains domains, FailureDomain level, int maxPerDomain, FailureDomain widest) {
         this.domains = domains;
         this.level = level;
-        this.most = most;
+        this.maxPerDomain = maxPerDomain;
         this.priorities = Stream.concat(
                         Stream.of(FailureDomain.values()).filter(other -> other.compareTo(widest) >= 0),
                         Stream.of(FailureDomain.values()).filter(other -> other.compareTo(widest) < 0))
@@ -42,7 +42,8 @@ public final class Spread {
         Map<VolumeKind, Spread> spreads = new HashMap<>();
         return (int) map.volumes().values().stream()
                 .filter(volume -> !spreads.computeIfAbsent(VolumeKind.of(volume), domains::spread)
-                        .isKeptBy(volume.members().stream().map(Member::disk).toList()))
+                        .isSatisfiedBy(
+                                volume.members().stream().map(Member::disk).toList()))
                 .count();
     }
 
@@ -52,8 +53,8 @@ public final class Spread {
     }
 
     /** The most members of a volume that one domain of that level may have. */
-    public int most() {
-        return most;
+    public int maxPerDomain() {
+        return maxPerDomain;
     }
 
     /** Whether a disk is in one of the sites that the members must be in. */
@@ -63,12 +64,13 @@ public final class Spread {
 
     /** Whether the rule lets a disk join the other members of a volume. */
     public boolean admits(DiskId disk, Collection<DiskId> others) {
-        return isInside(disk) && !others.contains(disk) && domains.neighbours(level, disk, others) < most;
+        return isInside(disk) && !others.contains(disk) && domains.neighbours(level, disk, others) < maxPerDomain;
     }
 
     /** Whether the members of a volume keep the rule. */
-    public boolean isKeptBy(Collection<DiskId> members) {
-        return members.stream().allMatch(disk -> isInside(disk) && domains.neighbours(level, disk, members) <= most);
+    public boolean isSatisfiedBy(Collection<DiskId> members) {
+        return members.stream()
+                .allMatch(disk -> isInside(disk) && domains.neighbours(level, disk, members) <= maxPerDomain);
     }
 
     /** Whether two disks are in one domain of the rule's level. */

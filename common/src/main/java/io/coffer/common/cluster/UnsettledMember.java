@@ -36,7 +36,7 @@ public record UnsettledMember(VolumeId volume, int index, Member member, State s
             int spare = Exposure.of(map, volume).spare();
             for (int index = 0; index < volume.members().size(); index++) {
                 Member member = volume.members().get(index);
-                if (!member.isCurrent() || !RepairStatus.answers(map, member.place())) {
+                if (!member.isCurrent() || !map.answers(member.location())) {
                     unsettled.add(new UnsettledMember(volume.id(), index, member, state(map, member), spare));
                 }
             }
@@ -46,10 +46,10 @@ public record UnsettledMember(VolumeId volume, int index, Member member, State s
     }
 
     private static State state(ClusterMap map, Member member) {
-        if (RepairStatus.isGone(map, member.place())) {
+        if (map.isGone(member.location())) {
             return State.GONE;
         }
-        if (!RepairStatus.answers(map, member.place())) {
+        if (!map.answers(member.location())) {
             return State.AWAY;
         }
         return member.isBehindFromTheStart() ? State.REBUILDING : State.CATCHING_UP;

@@ -5,10 +5,8 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
-import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.Sites;
 import io.coffer.common.cluster.Spread;
-import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import java.util.Collection;
@@ -138,29 +136,13 @@ public final class DiskChoice {
                 .min(Comparator.comparing(Candidate::overloaded)
                         .thenComparingLong(Candidate::crowding)
                         .thenComparingDouble(Candidate::load)
-                        .thenComparingInt(candidate -> metBefore(candidate.disk(), chosen)))
+                        .thenComparingInt(candidate -> sharedVolumes(candidate.disk(), chosen)))
                 .map(Candidate::disk);
     }
 
-    private int metBefore(Disk disk, Collection<DiskId> chosen) {
+    private int sharedVolumes(Disk disk, Collection<DiskId> chosen) {
         return chosen.stream()
                 .mapToInt(other -> disk.id().equals(other) ? 0 : together.getOrDefault(Set.of(disk.id(), other), 0))
                 .sum();
-    }
-
-    /** Whether a volume's member can't serve and isn't expected back. */
-    public static boolean isGone(ClusterMap map, Member member) {
-        return isGone(map, member.place());
-    }
-
-    public static boolean isGone(ClusterMap map, Member.Place place) {
-        return RepairStatus.isGone(map, place);
-    }
-
-    /** The members of a volume that have everything and aren't gone. */
-    public static int liveCurrent(ClusterMap map, Volume volume) {
-        return (int) volume.members().stream()
-                .filter(member -> member.isCurrent() && !isGone(map, member))
-                .count();
     }
 }

@@ -18,7 +18,7 @@ public final class DiskRoom {
 
     private final ClusterMap map;
     private final Map<DiskId, Integer> members = new HashMap<>();
-    private final Map<DiskId, Long> promised = new HashMap<>();
+    private final Map<DiskId, Long> reserved = new HashMap<>();
 
     public DiskRoom(ClusterMap map) {
         this.map = map;
@@ -28,7 +28,7 @@ public final class DiskRoom {
         for (Volume volume : map.volumes().values()) {
             for (Member member : volume.members()) {
                 if (member.isBehindFromTheStart()) {
-                    promise(member.disk(), memberBytes(volume));
+                    reserve(member.disk(), memberBytes(volume));
                 }
             }
         }
@@ -43,7 +43,7 @@ public final class DiskRoom {
     /** The size of each member of a volume: the least mean among its disks, which other files distort least. Empty members tell nothing. */
     public long memberBytes(Volume volume) {
         return volume.members().stream()
-                .filter(member -> !DiskChoice.isGone(map, member))
+                .filter(member -> !map.isGone(member.location()))
                 .filter(member -> !member.isBehindFromTheStart() || map.isNearlyFull(member.disk()))
                 .mapToLong(member -> meanBytes(member.disk()))
                 .min()
@@ -51,8 +51,8 @@ public final class DiskRoom {
     }
 
     /** Notes that a disk is going to receive so many bytes. */
-    public void promise(DiskId disk, long bytes) {
-        promised.merge(disk, bytes, Long::sum);
+    public void reserve(DiskId disk, long bytes) {
+        reserved.merge(disk, bytes, Long::sum);
     }
 
     /** Whether a disk can take so many more bytes without becoming nearly full. */
@@ -67,6 +67,6 @@ public final class DiskRoom {
     }
 
     private long left(Disk disk, long bytes) {
-        return disk.freeBytes() - promised.getOrDefault(disk.id(), 0L) - bytes;
+        return disk.freeBytes() - reserved.getOrDefault(disk.id(), 0L) - bytes;
     }
 }

@@ -36,13 +36,14 @@ final class Obstacles {
         }
         String awaited = names(volumesOf(map, unsettled.stream())
                 .flatMap(volume -> awaitedDisks(map, volume))
-                .map(place -> place.disk().toString()));
+                .map(location -> location.disk().toString()));
         if (!awaited.isEmpty()) {
             found.add("the remaining copies cannot prove that they missed no write without disk " + awaited
                     + ": bring the disks back, or call them lost with 'admin disk replace' and run 'admin verify'");
         }
         String targets = names(volumesOf(map, unsettled.stream())
-                .flatMap(volume -> awaitedTargets(map, volume))
+                .flatMap(volume ->
+                        volume.members().stream().filter(member -> Completeness.isAwaitedTarget(map, volume, member)))
                 .map(member -> member.disk().toString()));
         if (!targets.isEmpty()) {
             found.add("members were moving to disk " + targets + ", which may have chunks that are needed:"
@@ -72,45 +73,25 @@ final class Obstacles {
      * The disks without which no member of a volume can become current. Where none is current, a comparison needs a slot of every write quorum, or an
      * operator's word that the disks that are gone will not return.
      */
-    private static Stream<Member.Place> awaitedDisks(ClusterMap map, Volume volume) {
+    private static Stream<Member.Location> awaitedDisks(ClusterMap map, Volume volume) {
         List<Member> left = volume.members().stream()
-                .filter(member -> !RepairStatus.isGone(map, member.place()))
+                .filter(member -> !map.isGone(member.location()))
                 .toList();
-        long reliable =
-                left.stream().filter(member -> hasLostNothing(map, member)).count();
         long withChunks = left.stream().filter(member -> hasChunks(map, member)).count();
         if (left.stream().anyMatch(Member::isCurrent)
-                || reliable >= volume.scheme().inEveryQuorum()
+                || Completeness.coversEveryQuorum(volume, source -> !map.isGone(source.location()))
                 || withChunks < volume.scheme().readQuorum()) {
             return Stream.empty();
         }
         return volume.members().stream()
-                .flatMap(member -> Stream.concat(Stream.of(member.place()), Stream.ofNullable(member.previous())))
-                .filter(place -> RepairStatus.isGone(map, place) && !map.isAbandoned(place));
-    }
-
-    /** The gone targets of moves that keep their slots, because too few members are current to rebuild the writes that they have taken. */
-    private static Stream<Member> awaitedTargets(ClusterMap map, Volume volume) {
-        long current = volume.members().stream()
-                .filter(member -> member.isCurrent() && !RepairStatus.isGone(map, member.place()))
-                .count();
-        return volume.members().stream()
-                .filter(member -> current < volume.scheme().readQuorum()
-                        && member.previous() != null
-                        && RepairStatus.isGone(map, member.place())
-                        && !map.isAbandoned(member.place()));
+                .flatMap(member -> Stream.concat(Stream.of(member.location()), Stream.ofNullable(member.previous())))
+                .filter(location -> map.isGone(location) && !map.isAbandoned(location));
     }
 
     /** A previous place has chunks even if it is not known to be complete, as after a second move. */
     private static boolean hasChunks(ClusterMap map, Member member) {
-        Member.Place previous = member.previous();
-        return !member.isBehindFromTheStart() || previous != null && !RepairStatus.isGone(map, previous);
-    }
-
-    private static boolean hasLostNothing(ClusterMap map, Member member) {
-        Member.Place previous = member.previous();
-        return !member.isBehindFromTheStart()
-                || previous != null && member.previousComplete() && !RepairStatus.isGone(map, previous);
+        Member.Location previous = member.previous();
+        return !member.isBehindFromTheStart() || previous != null && !map.isGone(previous);
     }
 
     static List<String> ofStandIns(ClusterMap map, StandInBacklog standIns) {

@@ -15,22 +15,22 @@ class RepairStatusTest {
     private final List<Disk> disks = new ArrayList<>();
     private final List<Volume> volumes = new ArrayList<>();
 
-    private Member.Place place(Node.State state, Disk.State disk) {
+    private Member.Location location(Node.State state, Disk.State disk) {
         NodeId node = new NodeId(new UUID(1, nodes.size()));
         DiskId id = new DiskId(new UUID(2, nodes.size()));
         nodes.add(new Node(node, "s/r/" + nodes.size(), "").withState(state));
         disks.add(new Disk(id, node, "/d", disk, 100, 50));
-        return new Member.Place(node, id);
+        return new Member.Location(node, id);
     }
 
     private Member up() {
-        Member.Place place = place(Node.State.UP, Disk.State.HEALTHY);
-        return new Member(place.node(), place.disk());
+        Member.Location location = location(Node.State.UP, Disk.State.HEALTHY);
+        return new Member(location.node(), location.disk());
     }
 
     private Member in(Node.State state) {
-        Member.Place place = place(state, Disk.State.HEALTHY);
-        return new Member(place.node(), place.disk());
+        Member.Location location = location(state, Disk.State.HEALTHY);
+        return new Member(location.node(), location.disk());
     }
 
     private void volume(Member... members) {
@@ -55,13 +55,13 @@ class RepairStatusTest {
         volume(in(Node.State.DOWN), in(Node.State.DOWN), up().behindSince(1));
         volume(up(), in(Node.State.DOWN));
         assertThat(status()).isEqualTo(new RepairStatus(5, 1, 1, 2, 1, 2, 1));
-        assertThat(status().isWhole()).isFalse();
+        assertThat(status().isHealthy()).isFalse();
     }
 
     @Test
     void aMemberThatMovesCountsWhileItsDiskBeforeIsReadButItsVolumeIsNotHealthy() {
-        Member.Place before = place(Node.State.UP, Disk.State.HEALTHY);
-        Member.Place now = place(Node.State.UP, Disk.State.HEALTHY);
+        Member.Location before = location(Node.State.UP, Disk.State.HEALTHY);
+        Member.Location now = location(Node.State.UP, Disk.State.HEALTHY);
         volume(up(), new Member(now.node(), now.disk(), 1, before, true));
         assertThat(status()).isEqualTo(new RepairStatus(1, 0, 1, 0, 0, 1, 0));
         disks.replaceAll(disk -> disk.id().equals(before.disk())
@@ -96,7 +96,7 @@ class RepairStatusTest {
     @Test
     void aMovingMemberThatHasRestartedCountsLikeOtherRestartedMembers() {
         Member target = up();
-        Member moving = new Member(target.node(), target.disk(), 1, up().place(), true).withMissedWrites();
+        Member moving = new Member(target.node(), target.disk(), 1, up().location(), true).withMissedWrites();
         volume(moving, restarted(), in(Node.State.DOWN));
         assertThat(status()).isEqualTo(new RepairStatus(1, 0, 0, 1, 0, 2, 0));
     }
@@ -107,7 +107,7 @@ class RepairStatusTest {
 
     private Member replacement() {
         Member now = up();
-        return new Member(now.node(), now.disk(), 1, place(Node.State.UP, Disk.State.FAILED), true);
+        return new Member(now.node(), now.disk(), 1, location(Node.State.UP, Disk.State.FAILED), true);
     }
 
     @Test

@@ -80,9 +80,9 @@ class RepairOutlookTest {
     @Test
     void theDisksThatTheLastCopyWaitsForAfterARestartAreNamed() {
         Member first =
-                new Member(current(1).node(), current(1).disk(), 1, current(3).place(), true);
+                new Member(current(1).node(), current(1).disk(), 1, current(3).location(), true);
         Member second =
-                new Member(current(2).node(), current(2).disk(), 1, current(4).place(), true);
+                new Member(current(2).node(), current(2).disk(), 1, current(4).location(), true);
         nodes.put(3, Node.State.LOST);
         nodes.put(4, Node.State.LOST);
         copies(current(0), first, second);
@@ -98,7 +98,7 @@ class RepairOutlookTest {
     @Test
     void theGoneTargetOfAMoveIsNamedIfNoMemberCanStandInForIt() {
         Member moving =
-                new Member(current(1).node(), current(1).disk(), 1, current(2).place(), true);
+                new Member(current(1).node(), current(1).disk(), 1, current(2).location(), true);
         nodes.put(1, Node.State.LOST);
         copies(current(0), moving);
         assertThat(outlook().obstacles()).noneMatch(obstacle -> obstacle.startsWith("members were moving"));
@@ -112,7 +112,7 @@ class RepairOutlookTest {
     void theDiskThatACopyWaitsForAfterItsSecondMoveIsNamed() {
         copies(
                 current(0),
-                new Member(current(1).node(), current(1).disk(), 1, current(2).place(), false));
+                new Member(current(1).node(), current(1).disk(), 1, current(2).location(), false));
         nodes.put(0, Node.State.LOST);
         assertThat(outlook().obstacles())
                 .anyMatch(obstacle -> obstacle.contains(

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +53,7 @@ public final class DiskCompaction {
     /** Segments with live records that couldn't be moved; tried again after the next start. */
     private final Set<RecordPlace> stuck = new HashSet<>();
 
-    private volatile boolean paused;
+    private volatile BooleanSupplier paused = () -> false;
     private @Nullable Compaction compaction;
     private @Nullable ByteBuffer scanBuffer;
     private @Nullable ByteBuffer moveBuffer;
@@ -84,14 +85,14 @@ public final class DiskCompaction {
         }
     }
 
-    /** Pauses compaction or resumes it, from any thread. Each move is a commit, which raises the disk's sequence. */
-    void pause(boolean pause) {
-        paused = pause;
+    /** Suspends compaction whenever the condition holds. Each move is a commit, which raises the disk's sequence. */
+    void pauseWhile(BooleanSupplier condition) {
+        paused = condition;
     }
 
     /** Moves live records out of the segment that wastes most, about so many bytes of them; returns how many. */
     public long step(long budgetBytes) throws ChunkException {
-        if (paused) {
+        if (paused.getAsBoolean()) {
             return 0;
         }
         Compaction current = compaction;

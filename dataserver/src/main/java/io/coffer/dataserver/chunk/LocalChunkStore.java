@@ -65,6 +65,7 @@ public final class LocalChunkStore implements OwnChunks {
         newest.forEach(this::learnEpoch);
         Map<DiskId, ChunkDisk> more = new LinkedHashMap<>(disks);
         more.put(disk.id(), disk);
+        disk.compaction().pauseWhile(() -> refusesChanges);
         disk.epochs().forEach(this::learnEpoch);
         disks = more;
     }
@@ -261,7 +262,6 @@ public final class LocalChunkStore implements OwnChunks {
     @Override
     public void refuseChanges(boolean refuse) {
         refusesChanges = refuse;
-        disks.values().forEach(disk -> disk.compaction().pause(refuse));
     }
 
     @Override

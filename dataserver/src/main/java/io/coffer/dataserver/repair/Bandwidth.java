@@ -7,13 +7,13 @@ import java.util.concurrent.TimeUnit;
 /** Bytes that time pays for. What was used beyond is paid back first. Thread-safe. */
 final class Bandwidth {
     /** Time that passed unused is worth no more than this. */
-    private static final Duration MAX_SAVED = Duration.ofMillis(250);
+    private static final Duration MAX_BURST = Duration.ofMillis(250);
 
     private final long bytesPerSecond;
     private final Ticker ticker;
 
     /** Guarded by this, as is the next. */
-    private long paidNanos;
+    private long refilledNanos;
 
     private double bytes;
 
@@ -23,19 +23,19 @@ final class Bandwidth {
         }
         this.bytesPerSecond = bytesPerSecond;
         this.ticker = ticker;
-        this.paidNanos = ticker.nanos();
-        this.bytes = worth(MAX_SAVED.toNanos());
+        this.refilledNanos = ticker.nanos();
+        this.bytes = bytesIn(MAX_BURST.toNanos());
     }
 
-    private double worth(long nanos) {
+    private double bytesIn(long nanos) {
         return (double) bytesPerSecond * nanos / TimeUnit.SECONDS.toNanos(1);
     }
 
     /** What may be used now; not positive while something is owed. */
     synchronized long available() {
         long now = ticker.nanos();
-        bytes = Math.min(bytes + worth(now - paidNanos), Math.max(1, worth(MAX_SAVED.toNanos())));
-        paidNanos = now;
+        bytes = Math.min(bytes + bytesIn(now - refilledNanos), Math.max(1, bytesIn(MAX_BURST.toNanos())));
+        refilledNanos = now;
         return (long) Math.floor(bytes);
     }
 
@@ -45,9 +45,9 @@ final class Bandwidth {
 
     /** How long until something is available. */
     synchronized Duration untilAvailable() {
-        double owed = 1 - bytes;
-        return owed <= 0
+        double deficit = 1 - bytes;
+        return deficit <= 0
                 ? Duration.ZERO
-                : Duration.ofNanos((long) Math.ceil(owed / bytesPerSecond * TimeUnit.SECONDS.toNanos(1)));
+                : Duration.ofNanos((long) Math.ceil(deficit / bytesPerSecond * TimeUnit.SECONDS.toNanos(1)));
     }
 }

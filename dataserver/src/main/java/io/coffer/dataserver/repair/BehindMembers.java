@@ -1,9 +1,7 @@
 package io.coffer.dataserver.repair;
 
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
-import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
@@ -87,13 +85,13 @@ final class BehindMembers {
         return mine == 0 || mine + 1 <= atATime - taken.size() - 1;
     }
 
-    synchronized void giveBack(Slot slot, Duration pause) {
+    synchronized void release(Slot slot, Duration pause) {
         taken.remove(slot);
         retryNanos.put(slot, ticker.nanos() + pause.toNanos());
     }
 
     /** Whether something else is in a member's way than at the last attempt: a disk can be missing for days. */
-    synchronized boolean isNews(Slot slot, String obstacle) {
+    synchronized boolean isNewObstacle(Slot slot, String obstacle) {
         return !obstacle.equals(obstacles.put(slot, obstacle));
     }
 
@@ -103,7 +101,7 @@ final class BehindMembers {
     }
 
     /** The member has everything. */
-    synchronized void forgetObstacle(Slot slot) {
+    synchronized void forget(Slot slot) {
         unreadable.remove(slot);
 
         obstacles.remove(slot);
@@ -111,7 +109,7 @@ final class BehindMembers {
 
     private List<Candidate> candidates(ClusterMap map, Volume volume) {
         int liveCurrent = (int) volume.members().stream()
-                .filter(member -> member.isCurrent() && isLive(map, member.place()))
+                .filter(member -> member.isCurrent() && map.answers(member.location()))
                 .count();
         return IntStream.range(0, volume.members().size())
                 .filter(index -> isOwnAndBehind(volume.members().get(index)))
@@ -125,12 +123,5 @@ final class BehindMembers {
 
     private boolean isOwnAndBehind(Member member) {
         return member.node().equals(node) && !member.isCurrent();
-    }
-
-    /** Whether a disk and its node work. */
-    static boolean isLive(ClusterMap map, Member.Place place) {
-        Node holder = map.nodes().get(place.node());
-        Disk disk = map.disks().get(place.disk());
-        return holder != null && holder.state() == Node.State.UP && disk != null && disk.state() != Disk.State.FAILED;
     }
 }

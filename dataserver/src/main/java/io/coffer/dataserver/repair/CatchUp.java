@@ -11,9 +11,9 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery.GetMemberMarks;
 import io.coffer.common.metadata.cluster.MarksReply;
 import io.coffer.common.metadata.cluster.VolumeCommand.MemberCaughtUp;
+import io.coffer.common.repair.Completeness;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +31,7 @@ final class CatchUp implements RepairStep {
     /** Between looks when nothing is behind, and until the map knows that a member has everything. */
     private static final Duration IDLE = Duration.ofSeconds(1);
 
-    private final RepairParts parts;
+    private final RepairContext context;
     private final BehindMembers members;
     private final LossReports losses;
     private final RepairTally tally;
@@ -41,8 +41,8 @@ final class CatchUp implements RepairStep {
     private long counted;
     private volatile @Nullable MemberProgress progress;
 
-    CatchUp(RepairParts parts, BehindMembers members, LossReports losses, RepairTally tally) {
-        this.parts = parts;
+    CatchUp(RepairContext context, BehindMembers members, LossReports losses, RepairTally tally) {
+        this.context = context;
         this.members = members;
         this.losses = losses;
         this.tally = tally;
@@ -76,7 +76,7 @@ final class CatchUp implements RepairStep {
 
     private @Nullable Comparison begin() throws MetadataUnavailableException, RefusedException, InterruptedException {
         losses.report();
-        ClusterMap map = parts.maps().get();
+        ClusterMap map = context.maps().get();
         Optional<BehindMembers.Slot> next = members.take(map);
         if (next.isEmpty()) {
             return null;
@@ -84,15 +84,15 @@ final class CatchUp implements RepairStep {
         BehindMembers.Slot taken = next.get();
         slot = taken;
         // The marks and the members at one moment: what is missed from here on refuses the end of this comparison.
-        MarksReply start = parts.group().ask(new GetMemberMarks(taken.volume(), taken.index()));
+        MarksReply start = context.group().ask(new GetMemberMarks(taken.volume(), taken.index()));
         Member mine = start.volume().members().get(taken.index());
-        if (mine.isCurrent() || !mine.node().equals(parts.node())) {
+        if (mine.isCurrent() || !mine.node().equals(context.node())) {
             postpone("the map isn't up to date");
             return null;
         }
         UnreadableExtents unreadable = members.unreadable(taken);
         unreadable.beginAttempt();
-        Comparison begun = new Comparison(parts, map, start, taken.index(), unreadable);
+        Comparison begun = new Comparison(context, map, start, taken.index(), unreadable);
         comparison = begun;
         counted = 0;
         return begun;
@@ -104,58 +104,51 @@ final class CatchUp implements RepairStep {
         if (early.isPositive()) {
             return early;
         }
-        RepairBudget.Grant grant = parts.budget().grant(parts.maps().get(), current.volume());
+        RepairBudget.Grant grant = context.budget().grant(context.maps().get(), current.volume());
         if (grant.bytes() <= 0) {
-            return parts.budget().pause();
+            return context.budget().pause();
         }
         long begun = current.step(grant.bytes());
         MemberProgress now = current.progress();
         tally.copied(now.copiedBytes() - counted);
         counted = now.copiedBytes();
         if (begun >= 0) {
-            parts.budget().use(grant, begun);
+            context.budget().use(grant, begun);
             progress = now;
             return Duration.ZERO;
         }
-        if (current.isProven() != current.isKnown()) {
-            tally.disagreed();
-            LOG.error(
-                    "whether member {} of volume {} has everything is judged in two ways: {} counts",
-                    now.index(),
-                    now.volume().value(),
-                    current.isKnown());
-        }
-        if (!current.isKnown()) {
-            postpone(current.shortage());
+        Completeness.Findings findings = current.findings();
+        if (!Completeness.isProven(current.volume(), now.index(), findings)) {
+            postpone(current.obstacle());
             return Duration.ZERO;
+        }
+        if (Completeness.reliesOnAbandonedDisks(current.volume(), now.index(), findings)) {
+            LOG.warn(
+                    "member {} of volume {} has all that is left. If only the disks that were called lost had an object, it is gone: coffer admin verify tells",
+                    now.index(),
+                    now.volume().value());
         }
         if (!current.knowsSetbacks() && hasLostASource(current.volume(), now.index())) {
             postpone("a member that counted as complete has lost chunks meanwhile");
             return Duration.ZERO;
         }
-        tell(current, now);
+        submitCaughtUp(current, now);
         return Duration.ZERO;
     }
 
-    /**
-     * A member that was current when a comparison began may have come back as an old image of its disk before it was listed. Until the cluster's
-     * version counts setbacks, this finds at least those that are still behind.
-     */
     private boolean hasLostASource(Volume compared, int index)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
-        Volume now = parts.group().ask(new GetMemberMarks(compared.id(), index)).volume();
-        return now.epoch() == compared.epoch()
-                && IntStream.range(0, now.members().size())
-                        .anyMatch(other -> compared.members().get(other).isCurrent()
-                                && now.members().get(other).isBehindFromTheStart());
+        Volume now =
+                context.group().ask(new GetMemberMarks(compared.id(), index)).volume();
+        return Completeness.hasLostASource(compared, now);
     }
 
-    private void tell(Comparison done, MemberProgress now)
+    private void submitCaughtUp(Comparison done, MemberProgress now)
             throws ChunkException, MetadataUnavailableException, RefusedException, InterruptedException {
         Volume volume = done.volume();
         long sequence = done.sequence();
         losses.report(); // a loss during the comparison is a mark, which refuses the command
-        parts.group()
+        context.group()
                 .tell(new MemberCaughtUp(
                         volume.id(), now.index(), volume.epoch(), done.marks(), sequence, done.sourceSetbacks()));
         // After each start all members are compared, and nearly all of them lack nothing.
@@ -165,7 +158,7 @@ final class CatchUp implements RepairStep {
                         now.index(),
                         volume.id().value(),
                         now.copiedBytes());
-        members.forgetObstacle(new BehindMembers.Slot(volume.id(), now.index()));
+        members.forget(new BehindMembers.Slot(volume.id(), now.index()));
         tally.finished();
         end(IDLE);
     }
@@ -174,7 +167,7 @@ final class CatchUp implements RepairStep {
         BehindMembers.Slot failed = slot;
         if (failed != null) {
             tally.postponed();
-            if (members.isNews(failed, String.valueOf(why))) {
+            if (members.isNewObstacle(failed, String.valueOf(why))) {
                 LOG.info(
                         "member {} of volume {} stays behind for now: {}",
                         failed.index(),
@@ -190,7 +183,7 @@ final class CatchUp implements RepairStep {
             comparison.abandon();
         }
         if (slot != null) {
-            members.giveBack(slot, pause);
+            members.release(slot, pause);
         }
         slot = null;
         comparison = null;

@@ -14,6 +14,8 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.BuffersExhaustedException;
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.repair.ChunkSource;
+import io.coffer.common.repair.Completeness;
 import io.coffer.dataserver.chunk.OwnChunks;
 import io.coffer.dataserver.format.DataserverLimits;
 import java.nio.ByteBuffer;
@@ -105,9 +107,10 @@ final class ChunkCopier {
     }
 
     ChunkStore store(ChunkSource source) throws ChunkException {
-        return stores.of(source.place().node())
+        return stores.of(source.location().node())
                 .orElseThrow(() -> new ChunkException(
-                        ChunkError.UNAVAILABLE, "unknown node " + source.place().node()));
+                        ChunkError.UNAVAILABLE,
+                        "unknown node " + source.location().node()));
     }
 
     /**
@@ -131,7 +134,7 @@ final class ChunkCopier {
                 .log(
                         "extent {} can't be read from disk {}: {}",
                         extent,
-                        source.place().disk(),
+                        source.location().disk(),
                         e.getMessage());
         return isDamage(e.error) ? Outcome.DAMAGED : Outcome.UNREADABLE;
     }
@@ -150,7 +153,7 @@ final class ChunkCopier {
      * @throws ChunkException if the source can't be asked
      */
     Optional<ChunkDescriptor> find(Volume volume, ChunkSource source, ExtentId extent) throws ChunkException {
-        return store(source).list(source.place().disk(), before(extent), Long.MAX_VALUE, PAGE_OF_ONE_EXTENT).stream()
+        return store(source).list(source.location().disk(), before(extent), Long.MAX_VALUE, PAGE_OF_ONE_EXTENT).stream()
                 .filter(chunk -> chunk.address().extent().equals(extent)
                         && chunk.address().volume().equals(volume.id())
                         && chunk.address().index() == source.index())

@@ -10,6 +10,7 @@ import io.coffer.common.erasure.ErasureCode;
 import io.coffer.common.erasure.Striping;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.io.BufferPool;
+import io.coffer.common.repair.ChunkSource;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -81,7 +82,7 @@ final class ChunkRebuilder {
             this.index = index;
             this.extent = extent;
             this.chunk = new ChunkDescriptor(
-                    new ChunkSource(index, volume.members().get(index).place()).chunk(volume, extent),
+                    new ChunkSource(index, volume.members().get(index).location()).chunk(volume, extent),
                     scheme,
                     new Striping(extentLength, scheme.data()).chunkLength(),
                     extentLength);
@@ -96,10 +97,10 @@ final class ChunkRebuilder {
             Set<ChunkSource> fenced = new HashSet<>();
             for (ChunkSource source : sources) {
                 try {
-                    copier.store(source).fence(source.place().disk(), volume.id(), volume.epoch());
+                    copier.store(source).fence(source.location().disk(), volume.id(), volume.epoch());
                     fenced.add(source);
                 } catch (ChunkException e) {
-                    LOG.debug("disk {} isn't fenced: {}", source.place().disk(), e.getMessage());
+                    LOG.debug("disk {} isn't fenced: {}", source.location().disk(), e.getMessage());
                 }
             }
             return fenced;
@@ -145,7 +146,7 @@ final class ChunkRebuilder {
             }
 
             private void noteUnreadable(ChunkSource source, boolean isDamaged) {
-                if (!map.isAbandoned(source.place())) {
+                if (!map.isAbandoned(source.location())) {
                     unanswered = true;
                     awaited |= !isDamaged && !source.isLost(map);
                 }
@@ -226,7 +227,7 @@ final class ChunkRebuilder {
                     LOG.debug(
                             "extent {} can't be read from disk {}: {}",
                             extent,
-                            source.place().disk(),
+                            source.location().disk(),
                             e.getMessage());
                     return false;
                 }

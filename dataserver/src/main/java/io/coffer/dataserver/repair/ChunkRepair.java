@@ -12,6 +12,7 @@ import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.MissedWrite;
 import io.coffer.common.metadata.cluster.VolumeCommand.MarkBehind;
+import io.coffer.common.repair.ChunkSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +26,10 @@ import org.slf4j.LoggerFactory;
 final class ChunkRepair {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkRepair.class);
 
-    private final RepairParts parts;
+    private final RepairContext context;
 
-    ChunkRepair(RepairParts parts) {
-        this.parts = parts;
+    ChunkRepair(RepairContext context) {
+        this.context = context;
     }
 
     /** How a repair ended. */
@@ -47,7 +48,7 @@ final class ChunkRepair {
 
     /** @param damaged whether the copy that is here is no good; else there should be none */
     Result repair(ChunkAddress chunk, boolean damaged, RepairBudget.Grant grant) {
-        ClusterMap map = parts.maps().get();
+        ClusterMap map = context.maps().get();
         if (map.volumes().isEmpty() && map.disks().isEmpty()) {
             return Result.NOT_NOW; // the map is not known at the moment
         }
@@ -58,7 +59,7 @@ final class ChunkRepair {
         ChunkAddress now =
                 new ChunkAddress(chunk.disk(), chunk.volume(), volume.epoch(), chunk.extent(), chunk.index());
         try {
-            if (!damaged && parts.copier().isHere(now)) {
+            if (!damaged && context.copier().isHere(now)) {
                 return Result.NOT_MISSING;
             }
             return volume.scheme() instanceof ProtectionScheme.Replicated
@@ -84,7 +85,7 @@ final class ChunkRepair {
         MissedWrite missed = new MissedWrite(
                 volume.id(), volume.epoch(), chunk.index(), chunk.extent().birthMillis());
         try {
-            parts.group().tell(new MarkBehind(List.of(missed)));
+            context.group().tell(new MarkBehind(List.of(missed)));
         } catch (MetadataUnavailableException | RefusedException e) {
             LOG.debug("the lack of extent {} is recorded at the next attempt: {}", chunk.extent(), e.getMessage());
         } catch (InterruptedException e) {
@@ -101,16 +102,16 @@ final class ChunkRepair {
         List<ChunkSource> lacking = new ArrayList<>();
         boolean unreadable = false;
         for (ChunkSource source : copies(volume, chunk.index())) {
-            ChunkCopier.Outcome outcome = parts.copier().copy(volume, source, chunk.index(), chunk.extent());
+            ChunkCopier.Outcome outcome = context.copier().copy(volume, source, chunk.index(), chunk.extent());
             switch (outcome.result()) {
                 case COPIED -> {
-                    parts.budget().use(grant, outcome.bytes());
+                    context.budget().use(grant, outcome.bytes());
                     LOG.info(
                             "extent {} of volume {} repaired from disk {}",
                             chunk.extent(),
                             volume.id().value(),
-                            source.place().disk());
-                    lacking.forEach(other -> tell(volume, chunk, other));
+                            source.location().disk());
+                    lacking.forEach(other -> reportMissing(volume, chunk, other));
                     return Result.REPAIRED;
                 }
                 case UNREADABLE, NOT_OWED, SEEMS_NOT_OWED -> unreadable = true;
@@ -124,7 +125,7 @@ final class ChunkRepair {
     private static List<ChunkSource> copies(Volume volume, int index) {
         List<ChunkSource> others = ChunkSource.of(volume, index);
         return others.isEmpty()
-                ? List.of(new ChunkSource(index, volume.members().get(index).place()))
+                ? List.of(new ChunkSource(index, volume.members().get(index).location()))
                 : others;
     }
 
@@ -134,7 +135,7 @@ final class ChunkRepair {
         for (ChunkSource source : ChunkSource.of(volume, chunk.index())) {
             Optional<ChunkDescriptor> found = Optional.empty();
             try {
-                found = parts.copier().find(volume, source, chunk.extent());
+                found = context.copier().find(volume, source, chunk.extent());
             } catch (ChunkException e) {
                 unreadable = true;
             }
@@ -148,10 +149,10 @@ final class ChunkRepair {
     private Result rebuild(Volume volume, ChunkAddress chunk, long extentLength, RepairBudget.Grant grant)
             throws ChunkException {
         ChunkCopier.Outcome outcome =
-                parts.rebuilder().rebuild(parts.maps().get(), volume, chunk.index(), chunk.extent(), extentLength);
+                context.rebuilder().rebuild(context.maps().get(), volume, chunk.index(), chunk.extent(), extentLength);
         return switch (outcome.result()) {
             case COPIED -> {
-                parts.budget().use(grant, extentLength);
+                context.budget().use(grant, extentLength);
                 LOG.info(
                         "chunk {} of extent {} in volume {} was rebuilt",
                         chunk.index(),
@@ -165,12 +166,13 @@ final class ChunkRepair {
     }
 
     /** Another member that should have the chunk lacks it, too. */
-    private void tell(Volume volume, ChunkAddress chunk, ChunkSource other) {
+    private void reportMissing(Volume volume, ChunkAddress chunk, ChunkSource other) {
         if (other.isCurrent(volume)) {
             try {
-                parts.copier().store(other).reportMissing(other.chunk(volume, chunk.extent()));
+                context.copier().store(other).reportMissing(other.chunk(volume, chunk.extent()));
             } catch (ChunkException e) {
-                LOG.debug("disk {} isn't told what it lacks: {}", other.place().disk(), e.getMessage());
+                LOG.debug(
+                        "disk {} isn't told what it lacks: {}", other.location().disk(), e.getMessage());
             }
         }
     }

@@ -8,7 +8,6 @@ import io.coffer.common.chunk.ChunkPage;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.MemberProgress;
 import io.coffer.common.cluster.Node;
@@ -17,6 +16,8 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.metadata.cluster.MarksReply;
 import io.coffer.common.metadata.cluster.SlotSetbacks;
+import io.coffer.common.repair.ChunkSource;
+import io.coffer.common.repair.Completeness;
 import io.coffer.dataserver.chunk.OwnChunks;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,7 +48,7 @@ final class Comparison {
     static final int COPIES_AT_A_TIME = 32;
 
     /** Once everything is known, no more places than these are gone through: a wide code has some twenty that list the same. */
-    private static final int ENOUGH_PLACES = 4;
+    private static final int MAX_SOURCES = 4;
 
     private final OwnChunks own;
     private final ChunkCopier copier;
@@ -57,13 +58,13 @@ final class Comparison {
     private final long marks;
     private final List<Long> setbacks;
     private final int index;
-    private final Member mine;
+    private final Member member;
     private final List<ChunkSource> sources;
     private final Pipeline<Copy> copies;
     private final UnreadableExtents unreadable;
 
     // The source under way.
-    private int turn;
+    private int sourceIndex;
     private boolean fenced;
     private boolean counting;
     private @Nullable ExtentId after;
@@ -73,19 +74,18 @@ final class Comparison {
     /** Whether the source was asked for more than the page that follows its fence. */
     private boolean askedLater;
 
-    private final Set<ChunkSource> complete = new HashSet<>();
+    private final Set<ChunkSource> compared = new HashSet<>();
     private final Set<ChunkSource> abandoned = new HashSet<>();
-    private boolean missing;
+    private boolean missed;
 
     /** The last place that couldn't be compared, and why, behind a semicolon; or nothing. */
-    private String unasked = "";
+    private String lastFailure = "";
 
     private boolean gapsLeft;
 
     /** Whether a chunk was left out because places lack it, which need not be those that were compared. */
     private boolean excusedByLack;
 
-    private boolean known;
     private long copiedBytes;
     private long countedBytes = MemberProgress.UNKNOWN;
 
@@ -97,20 +97,20 @@ final class Comparison {
      * @param unreadable what the member's earlier attempts could not read
      *
      */
-    Comparison(RepairParts parts, ClusterMap map, MarksReply start, int index, UnreadableExtents unreadable) {
+    Comparison(RepairContext context, ClusterMap map, MarksReply start, int index, UnreadableExtents unreadable) {
         this.unreadable = unreadable;
-        this.own = parts.own();
-        this.copier = parts.copier();
-        this.rebuilder = parts.rebuilder();
+        this.own = context.own();
+        this.copier = context.copier();
+        this.rebuilder = context.rebuilder();
         this.map = map;
         this.volume = start.volume();
         this.marks = start.marks();
         this.setbacks = start.setbacks();
         this.index = index;
-        this.mine = volume.members().get(index);
+        this.member = volume.members().get(index);
         this.sources = new ArrayList<>(ChunkSource.of(volume, index));
         sources.sort(Comparator.comparingInt(this::rank));
-        this.copies = new Pipeline<>(parts.copyThreads(), COPIES_AT_A_TIME, this::ended);
+        this.copies = new Pipeline<>(context.copyThreads(), COPIES_AT_A_TIME, this::ended);
     }
 
     /** Those that answer and have everything first. */
@@ -119,7 +119,7 @@ final class Comparison {
     }
 
     private boolean isUp(ChunkSource source) {
-        Node node = map.nodes().get(source.place().node());
+        Node node = map.nodes().get(source.location().node());
         return node != null && node.state() == Node.State.UP;
     }
 
@@ -127,9 +127,8 @@ final class Comparison {
         return source.isCurrent(volume);
     }
 
-    private boolean isGivenUp(ChunkSource source) {
-        Disk disk = map.disks().get(source.place().disk());
-        return source.isLost(map) || disk == null || disk.state() == Disk.State.FAILED;
+    private boolean isGone(ChunkSource source) {
+        return map.isGone(source.location());
     }
 
     /**
@@ -137,7 +136,7 @@ final class Comparison {
      * node has started again: only that node can say that the disk is gone.
      */
     private boolean isAwaited(ChunkSource source, ChunkError why) {
-        return !source.isLost(map) && (why != ChunkError.DISK_FAILED || !isGivenUp(source));
+        return !source.isLost(map) && (why != ChunkError.DISK_FAILED || !isGone(source));
     }
 
     Volume volume() {
@@ -161,19 +160,19 @@ final class Comparison {
         return IntStream.range(0, setbacks.size())
                 .filter(slot -> volume.members().get(slot).isCurrent()
                         || excusedByLack
-                        || complete.stream().anyMatch(source -> source.index() == slot))
+                        || compared.stream().anyMatch(source -> source.index() == slot))
                 .mapToObj(slot -> new SlotSetbacks(slot, setbacks.get(slot)))
                 .toList();
     }
 
     /** The disk's last commit, at or behind what was copied to it. */
     long sequence() throws ChunkException {
-        own.fence(mine.disk(), volume.id(), volume.epoch());
+        own.fence(member.disk(), volume.id(), volume.epoch());
         return own.disks().stream()
-                .filter(status -> status.disk().equals(mine.disk()))
+                .filter(status -> status.disk().equals(member.disk()))
                 .mapToLong(DiskStatus::sequence)
                 .findFirst()
-                .orElseThrow(() -> new ChunkException(ChunkError.DISK_FAILED, "disk " + mine.disk() + " isn't here"));
+                .orElseThrow(() -> new ChunkException(ChunkError.DISK_FAILED, "disk " + member.disk() + " isn't here"));
     }
 
     MemberProgress progress() {
@@ -183,14 +182,9 @@ final class Comparison {
         return new MemberProgress(volume.id(), index, copiedBytes, left);
     }
 
-    /** Whether the member has everything. */
-    boolean isKnown() {
-        return known;
-    }
-
-    /** The same, decided anew by what was found, without regard to how. */
-    boolean isProven() {
-        return Completeness.isProven(volume, index, new Completeness.Findings(complete, abandoned, missing, gapsLeft));
+    /** Returns the findings so far. They are final once {@link #step} has returned -1. */
+    Completeness.Findings findings() {
+        return new Completeness.Findings(compared, abandoned, missed, gapsLeft);
     }
 
     /** Gives up what is under way. */
@@ -199,10 +193,10 @@ final class Comparison {
     }
 
     /** What stood in the way, for people. */
-    String shortage() {
+    String obstacle() {
         return gapsLeft
                 ? "chunks can't be read anywhere"
-                : complete.size() + " of " + sources.size() + " other places could be compared" + unasked;
+                : compared.size() + " of " + sources.size() + " other places could be compared" + lastFailure;
     }
 
     /**
@@ -212,23 +206,24 @@ final class Comparison {
      * @throws ChunkException if this node's disk can't take it, or the volume has a newer epoch
      */
     long step(long budgetBytes) throws ChunkException {
-        if (turn == 0 && !fenced) {
-            own.fence(mine.disk(), volume.id(), volume.epoch());
+        if (sourceIndex == 0 && !fenced) {
+            own.fence(member.disk(), volume.id(), volume.epoch());
         }
         // Once it is known, other current members may still have what should have been on the first, too; nobody waits
         // for them.
-        while (known && turn < sources.size() && !isWorthAnotherLook(sources.get(turn))) {
-            turn++;
+        while (sourceIndex < sources.size()
+                && Completeness.includesCurrent(volume, compared)
+                && !isWorthComparing(sources.get(sourceIndex))) {
+            sourceIndex++;
         }
-        if (turn == sources.size()) {
-            known = !gapsLeft && (known || isEnough());
+        if (sourceIndex == sources.size()) {
             return -1;
         }
-        return stepIn(sources.get(turn), budgetBytes);
+        return stepIn(sources.get(sourceIndex), budgetBytes);
     }
 
-    private boolean isWorthAnotherLook(ChunkSource source) {
-        return isCurrent(source) && isUp(source) && complete.size() < ENOUGH_PLACES;
+    private boolean isWorthComparing(ChunkSource source) {
+        return isCurrent(source) && isUp(source) && compared.size() < MAX_SOURCES;
     }
 
     private long stepIn(ChunkSource source, long budgetBytes) throws ChunkException {
@@ -238,7 +233,7 @@ final class Comparison {
                 page = next(source);
                 inPage = 0;
             } catch (ChunkException e) {
-                leaveOut(source, e);
+                skip(source, e);
             }
             return 0;
         }
@@ -256,12 +251,12 @@ final class Comparison {
         return bytes;
     }
 
-    private void leaveOut(ChunkSource source, ChunkException why) throws ChunkException {
-        unasked = "; disk " + source.place().disk() + " can't be: " + why.getMessage();
-        if (map.isAbandoned(source.place())) {
+    private void skip(ChunkSource source, ChunkException why) throws ChunkException {
+        lastFailure = "; disk " + source.location().disk() + " can't be: " + why.getMessage();
+        if (map.isAbandoned(source.location())) {
             abandoned.add(source);
         } else {
-            missing |= isAwaited(source, why.error());
+            missed |= isAwaited(source, why.error());
         }
         nextSource();
     }
@@ -270,23 +265,23 @@ final class Comparison {
         ChunkStore store = copier.store(source);
         askedLater = fenced;
         if (!fenced) {
-            store.fence(source.place().disk(), volume.id(), volume.epoch());
+            store.fence(source.location().disk(), volume.id(), volume.epoch());
             fenced = true;
-            counting = mine.isBehindFromTheStart() && countedBytes == MemberProgress.UNKNOWN;
+            counting = member.isBehindFromTheStart() && countedBytes == MemberProgress.UNKNOWN;
             countedBytes = counting ? 0 : countedBytes;
             after = start();
         }
-        return store.listVolume(source.place().disk(), volume.id(), after, PAGE);
+        return store.listVolume(source.location().disk(), volume.id(), after, PAGE);
     }
 
     private @Nullable ExtentId start() {
-        return mine.isBehindFromTheStart() ? null : ExtentId.lastBefore(mine.behindSinceMillis());
+        return member.isBehindFromTheStart() ? null : ExtentId.lastBefore(member.behindSinceMillis());
     }
 
     /** Ends with what was begun from this one, as the next one lists the same chunks. */
     private void nextSource() throws ChunkException {
         copies.drain();
-        turn++;
+        sourceIndex++;
         fenced = false;
         counting = false;
         after = null;
@@ -303,21 +298,20 @@ final class Comparison {
         if (askedLater) {
             try {
                 // It may have restarted as an old image meanwhile, and then refuses until its setback is counted.
-                copier.store(source).fence(source.place().disk(), volume.id(), volume.epoch());
+                copier.store(source).fence(source.location().disk(), volume.id(), volume.epoch());
             } catch (ChunkException e) {
-                leaveOut(source, e);
+                skip(source, e);
                 return;
             }
         }
-        complete.add(source);
-        known |= isCurrent(source);
+        compared.add(source);
         nextSource();
     }
 
     private long take(ChunkSource source, ChunkDescriptor chunk) throws ChunkException {
         ExtentId extent = chunk.address().extent();
         if (chunk.address().index() != source.index()
-                || copier.isHere(new ChunkAddress(mine.disk(), volume.id(), volume.epoch(), extent, index))) {
+                || copier.isHere(new ChunkAddress(member.disk(), volume.id(), volume.epoch(), extent, index))) {
             return 0;
         }
         if (counting) {
@@ -338,7 +332,7 @@ final class Comparison {
         boolean awaited = false;
         for (int i = 0; i < sources.size() && outcome.result() == ChunkCopier.Result.UNREADABLE; i++) {
             ChunkSource other = sources.get(i);
-            if (!other.equals(listed) && !isGivenUp(other)) {
+            if (!other.equals(listed) && !isGone(other)) {
                 ChunkCopier.Outcome elsewhere =
                         copier.copy(volume, other, index, chunk.address().extent());
                 outcome = elsewhere.result() == ChunkCopier.Result.COPIED ? elsewhere : outcome;
@@ -355,7 +349,7 @@ final class Comparison {
     private Set<ChunkSource> lacking(ExtentId extent) {
         Set<ChunkSource> lacking = new HashSet<>();
         for (ChunkSource source : sources) {
-            if (!isGivenUp(source) && lacks(source, extent)) {
+            if (!isGone(source) && lacks(source, extent)) {
                 lacking.add(source);
             }
         }
@@ -365,12 +359,12 @@ final class Comparison {
     /** Whether a place says, after it was fenced, that it has no chunk of the extent. Its list also names the chunks that it has lost. */
     private boolean lacks(ChunkSource source, ExtentId extent) {
         try {
-            copier.store(source).fence(source.place().disk(), volume.id(), volume.epoch());
+            copier.store(source).fence(source.location().disk(), volume.id(), volume.epoch());
             return copier.find(volume, source, extent).isEmpty();
         } catch (ChunkException e) {
             LOG.debug(
                     "disk {} cannot tell whether it has extent {}: {}",
-                    source.place().disk(),
+                    source.location().disk(),
                     extent,
                     e.getMessage());
             return false;
@@ -386,38 +380,5 @@ final class Comparison {
             case SEEMS_NOT_OWED -> !unreadable.staysUnreadable(copy.extent());
             case UNREADABLE -> true;
         };
-    }
-
-    /** Without a current member. */
-    private boolean isEnough() {
-        if (missing) {
-            return false;
-        }
-        int reliable = 0;
-        for (int slot = 0; slot < volume.members().size(); slot++) {
-            reliable += isReliable(slot) ? 1 : 0;
-        }
-        if (complete.size() == sources.size() || reliable >= volume.scheme().inEveryQuorum()) {
-            return true;
-        }
-        if (complete.size() + abandoned.size() < sources.size()) {
-            return false;
-        }
-        LOG.warn(
-                "member {} of volume {} has all that is left. If only the disks that were called lost had an object, it is gone: coffer admin verify tells",
-                index,
-                volume.id().value());
-        return true;
-    }
-
-    /** Whether all that a slot ever acknowledged was seen. */
-    private boolean isReliable(int slot) {
-        Member member = volume.members().get(slot);
-        if (slot != index && !complete.contains(new ChunkSource(slot, member.place()))) {
-            return false;
-        }
-        Member.Place previous = member.previous();
-        return !member.isBehindFromTheStart()
-                || previous != null && member.previousComplete() && complete.contains(new ChunkSource(slot, previous));
     }
 }

@@ -10,6 +10,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.repair.ChunkSource;
 import io.coffer.common.time.WallClock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -46,7 +47,7 @@ final class CrossCheck implements RepairStep {
 
     private static final Duration CONFIRM_AFTER = Duration.ofMinutes(1);
 
-    private final RepairParts parts;
+    private final RepairContext context;
     private final RepairQueue queue;
     private final RepairTally tally;
     private final Duration period;
@@ -54,19 +55,19 @@ final class CrossCheck implements RepairStep {
     private final RandomGenerator random;
 
     /** When a member is to be compared, once it was seen. */
-    private final Map<Place, Long> dueNanos = new HashMap<>();
+    private final Map<VolumeOnDisk, Long> dueNanos = new HashMap<>();
 
     private final Queue<Suspect> suspects = new ArrayDeque<>();
     private @Nullable Check current;
 
     /** A volume's chunks on a disk of this node. */
-    record Place(DiskId disk, VolumeId volume) {}
+    record VolumeOnDisk(DiskId disk, VolumeId volume) {}
 
     private record Suspect(ChunkAddress missing, ChunkSource source, long seenNanos) {}
 
     /** A member that is being compared, with the others in turn. */
     private static final class Check {
-        final Place place;
+        final VolumeOnDisk volumeOnDisk;
         final int index;
         final Deque<ChunkSource> others = new ArrayDeque<>();
 
@@ -75,21 +76,21 @@ final class CrossCheck implements RepairStep {
 
         boolean incomplete;
 
-        Check(Place place, int index) {
-            this.place = place;
+        Check(VolumeOnDisk volumeOnDisk, int index) {
+            this.volumeOnDisk = volumeOnDisk;
             this.index = index;
         }
     }
 
     /** @param period in which each member is compared once */
     CrossCheck(
-            RepairParts parts,
+            RepairContext context,
             RepairQueue queue,
             RepairTally tally,
             Duration period,
             WallClock clock,
             RandomGenerator random) {
-        this.parts = parts;
+        this.context = context;
         this.queue = queue;
         this.tally = tally;
         this.period = period;
@@ -99,7 +100,7 @@ final class CrossCheck implements RepairStep {
 
     @Override
     public Duration step() {
-        ClusterMap map = parts.maps().get();
+        ClusterMap map = context.maps().get();
         if (!confirm(map)) {
             return IDLE; // there is enough to repair
         }
@@ -108,8 +109,8 @@ final class CrossCheck implements RepairStep {
             current = next(map).orElse(null);
             return current == null ? IDLE : Duration.ZERO;
         }
-        Volume volume = map.volumes().get(check.place.volume());
-        if (volume == null || !isOwnAndCurrent(volume, check.index, check.place.disk())) {
+        Volume volume = map.volumes().get(check.volumeOnDisk.volume());
+        if (volume == null || !isOwnAndCurrent(volume, check.index, check.volumeOnDisk.disk())) {
             current = null; // whoever brings it up compares it
             return Duration.ZERO;
         }
@@ -119,7 +120,7 @@ final class CrossCheck implements RepairStep {
             return Duration.ZERO;
         }
         if (!other.isCurrent(volume)) {
-            leave(check);
+            nextSource(check);
             return Duration.ZERO;
         }
         try {
@@ -128,10 +129,10 @@ final class CrossCheck implements RepairStep {
             LOG.info(
                     "volume {} can't be cross-checked with disk {} now: {}",
                     volume.id().value(),
-                    other.place().disk(),
+                    other.location().disk(),
                     e.getMessage());
             check.incomplete = true;
-            leave(check);
+            nextSource(check);
         }
         return BETWEEN_PAGES;
     }
@@ -139,35 +140,37 @@ final class CrossCheck implements RepairStep {
     private boolean isOwnAndCurrent(Volume volume, int index, DiskId disk) {
         Member member = volume.members().get(index);
         return member.isCurrent()
-                && member.node().equals(parts.node())
+                && member.node().equals(context.node())
                 && member.disk().equals(disk);
     }
 
     private Optional<Check> next(ClusterMap map) {
-        long now = parts.ticker().nanos();
-        Map<Place, Check> due = new HashMap<>();
-        Set<Place> known = new HashSet<>();
+        long now = context.ticker().nanos();
+        Map<VolumeOnDisk, Check> due = new HashMap<>();
+        Set<VolumeOnDisk> known = new HashSet<>();
         for (Volume volume : map.volumes().values()) {
             for (int index = 0; index < volume.members().size(); index++) {
-                Place place = new Place(volume.members().get(index).disk(), volume.id());
-                if (isOwnAndCurrent(volume, index, place.disk())) {
-                    known.add(place);
-                    long from = dueNanos.computeIfAbsent(place, added -> now + random.nextLong(period.toNanos()));
+                VolumeOnDisk volumeOnDisk =
+                        new VolumeOnDisk(volume.members().get(index).disk(), volume.id());
+                if (isOwnAndCurrent(volume, index, volumeOnDisk.disk())) {
+                    known.add(volumeOnDisk);
+                    long from =
+                            dueNanos.computeIfAbsent(volumeOnDisk, added -> now + random.nextLong(period.toNanos()));
                     if (from - now <= 0) {
-                        due.put(place, new Check(place, index));
+                        due.put(volumeOnDisk, new Check(volumeOnDisk, index));
                     }
                 }
             }
         }
         dueNanos.keySet().retainAll(known);
         Optional<Check> next = due.values().stream()
-                .min(Comparator.comparingLong(check -> dueNanos.getOrDefault(check.place, now) - now));
+                .min(Comparator.comparingLong(check -> dueNanos.getOrDefault(check.volumeOnDisk, now) - now));
         next.ifPresent(check -> addOthers(map, check));
         return next;
     }
 
     private static void addOthers(ClusterMap map, Check check) {
-        Volume volume = map.volumes().get(check.place.volume());
+        Volume volume = map.volumes().get(check.volumeOnDisk.volume());
         if (volume != null) {
             ChunkSource.of(volume, check.index).stream()
                     .filter(source -> source.isCurrent(volume))
@@ -176,30 +179,32 @@ final class CrossCheck implements RepairStep {
     }
 
     private void compare(Volume volume, Check check, ChunkSource other) throws ChunkException {
-        ChunkPage page = parts.copier().store(other).listVolume(other.place().disk(), volume.id(), check.after, PAGE);
+        ChunkPage page =
+                context.copier().store(other).listVolume(other.location().disk(), volume.id(), check.after, PAGE);
         long bornBefore = clock.millis() - SETTLED.toMillis();
         for (ChunkDescriptor chunk : page.chunks()) {
             ExtentId extent = chunk.address().extent();
-            ChunkAddress mine = new ChunkAddress(check.place.disk(), volume.id(), volume.epoch(), extent, check.index);
+            ChunkAddress mine =
+                    new ChunkAddress(check.volumeOnDisk.disk(), volume.id(), volume.epoch(), extent, check.index);
             if (chunk.address().index() == other.index()
                     && extent.birthMillis() < bornBefore
-                    && !parts.copier().isHere(mine)) {
-                suspects.add(new Suspect(mine, other, parts.ticker().nanos()));
+                    && !context.copier().isHere(mine)) {
+                suspects.add(new Suspect(mine, other, context.ticker().nanos()));
             }
         }
         check.after = page.next();
         if (check.after == null) {
-            leave(check);
+            nextSource(check);
         }
     }
 
-    private static void leave(Check check) {
+    private static void nextSource(Check check) {
         check.others.remove();
         check.after = null;
     }
 
     private void end(Check check) {
-        dueNanos.put(check.place, parts.ticker().nanos() + (check.incomplete ? RETRY : period).toNanos());
+        dueNanos.put(check.volumeOnDisk, context.ticker().nanos() + (check.incomplete ? RETRY : period).toNanos());
         if (!check.incomplete) {
             tally.crossChecked();
         }
@@ -208,7 +213,7 @@ final class CrossCheck implements RepairStep {
 
     /** Has repaired what is missing still; returns whether there is room for more. */
     private boolean confirm(ClusterMap map) {
-        long seenBefore = parts.ticker().nanos() - CONFIRM_AFTER.toNanos();
+        long seenBefore = context.ticker().nanos() - CONFIRM_AFTER.toNanos();
         for (Suspect suspect = suspects.peek();
                 suspect != null && suspect.seenNanos() - seenBefore <= 0;
                 suspect = suspects.peek()) {
@@ -222,7 +227,7 @@ final class CrossCheck implements RepairStep {
                         suspect.missing().extent(),
                         suspect.missing().volume().value(),
                         suspect.missing().disk(),
-                        suspect.source().place().disk());
+                        suspect.source().location().disk());
             }
             suspects.remove();
         }
@@ -233,7 +238,7 @@ final class CrossCheck implements RepairStep {
         Volume volume = map.volumes().get(suspect.missing().volume());
         try {
             return volume != null
-                    && parts.copier()
+                    && context.copier()
                             .store(suspect.source())
                             .has(suspect.source()
                                     .chunk(volume, suspect.missing().extent()));

@@ -17,16 +17,16 @@ import org.slf4j.LoggerFactory;
 final class LossReports implements RepairStep {
     private static final Logger LOG = LoggerFactory.getLogger(LossReports.class);
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    private final RepairParts parts;
+    private final RepairContext context;
 
     /** The start counts as a loss, because a disk may have come back as a recent image of itself. */
     private volatile long lastLossNanos;
 
-    LossReports(RepairParts parts) {
-        this.parts = parts;
-        this.lastLossNanos = parts.ticker().nanos();
+    LossReports(RepairContext context) {
+        this.context = context;
+        this.lastLossNanos = context.ticker().nanos();
     }
 
     @Override
@@ -36,21 +36,21 @@ final class LossReports implements RepairStep {
         } catch (MetadataUnavailableException | RefusedException e) {
             LOG.debug("lost chunks are reported later: {}", e.getMessage());
         }
-        return BETWEEN_LOOKS;
+        return POLL_INTERVAL;
     }
 
     /** Returns when the cluster map shows every loss that is known. */
     synchronized void report() throws MetadataUnavailableException, RefusedException, InterruptedException {
-        List<Doubt> doubts = parts.own().doubts();
+        List<Doubt> doubts = context.own().doubts();
         if (!doubts.isEmpty()) {
-            lastLossNanos = parts.ticker().nanos();
-            DoubtfulMembers.report(parts.group(), doubts);
+            lastLossNanos = context.ticker().nanos();
+            DoubtfulMembers.report(context.group(), doubts);
         }
     }
 
     /** How long a writer may still rely on a commit from before the last loss, without asking again. No comparison may begin sooner. */
     Duration untilCommitsExpire() {
-        Duration left = ChunkStore.COMMIT_LEASE.minusNanos(parts.ticker().nanos() - lastLossNanos);
+        Duration left = ChunkStore.COMMIT_LEASE.minusNanos(context.ticker().nanos() - lastLossNanos);
         return left.isNegative() ? Duration.ZERO : left;
     }
 }

@@ -22,17 +22,17 @@ final class QueuedRepairs implements RepairStep {
     /** Between looks whether one of those under way has ended. */
     private static final Duration BUSY = Duration.ofMillis(5);
 
-    private final RepairParts parts;
+    private final RepairContext context;
     private final RepairQueue queue;
     private final RepairTally tally;
     private final ChunkRepair repair;
     private final Semaphore free = new Semaphore(AT_A_TIME);
 
-    QueuedRepairs(RepairParts parts, RepairQueue queue, RepairTally tally) {
-        this.parts = parts;
+    QueuedRepairs(RepairContext context, RepairQueue queue, RepairTally tally) {
+        this.context = context;
         this.queue = queue;
         this.tally = tally;
-        this.repair = new ChunkRepair(parts);
+        this.repair = new ChunkRepair(context);
     }
 
     @Override
@@ -41,13 +41,13 @@ final class QueuedRepairs implements RepairStep {
         if (due.isEmpty()) {
             return IDLE;
         }
-        ClusterMap map = parts.maps().get();
+        ClusterMap map = context.maps().get();
         Volume volume = map.volumes().get(due.get().volume());
         RepairBudget.Grant grant = volume == null
                 ? new RepairBudget.Grant(1, true)
-                : parts.budget().grant(map, volume);
+                : context.budget().grant(map, volume);
         if (grant.bytes() <= 0) {
-            return parts.budget().pause();
+            return context.budget().pause();
         }
         if (!free.tryAcquire()) {
             return BUSY;
@@ -57,7 +57,7 @@ final class QueuedRepairs implements RepairStep {
             free.release();
             return IDLE;
         }
-        parts.copyThreads().execute(() -> repair(next.get(), grant));
+        context.copyThreads().execute(() -> repair(next.get(), grant));
         return Duration.ZERO;
     }
 

@@ -20,21 +20,21 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class RepairBudget {
     /** What one step may begin when there is no limit. */
-    private static final long FLAT_OUT_BYTES = 64L << 20;
+    private static final long UNTHROTTLED_BYTES = 64L << 20;
 
     /** A node that moves less than this for clients in a second is idle: health checks and a stray request don't slow repair down. */
     private static final long IDLE_BYTES_PER_SECOND = 2L << 20;
 
     /** How long it is believed that a node is idle or busy. */
-    private static final Duration LOOK_PERIOD = Duration.ofMillis(500);
+    private static final Duration SAMPLE_PERIOD = Duration.ofMillis(500);
 
     private final Bandwidth bandwidth;
     private final ChunkStores stores;
     private final Ticker ticker;
-    private final Map<NodeId, Look> looks = new ConcurrentHashMap<>();
+    private final Map<NodeId, Sample> samples = new ConcurrentHashMap<>();
 
     /** @param clientBytes what the node had moved for clients by then, or {@link ChunkStore#UNKNOWN} */
-    private record Look(long nanos, long clientBytes, boolean idle) {}
+    private record Sample(long nanos, long clientBytes, boolean idle) {}
 
     /**
      * What may be read now.
@@ -54,10 +54,10 @@ final class RepairBudget {
     Grant grant(ClusterMap map, Volume volume) {
         Exposure exposure = Exposure.of(map, map.volumes().getOrDefault(volume.id(), volume));
         if (exposure.missing() > 0 && exposure.spare() <= 0) {
-            return new Grant(FLAT_OUT_BYTES, false);
+            return new Grant(UNTHROTTLED_BYTES, false);
         }
         long available = bandwidth.available();
-        return available <= 0 && isIdle(map, volume) ? new Grant(FLAT_OUT_BYTES, false) : new Grant(available, true);
+        return available <= 0 && isIdle(map, volume) ? new Grant(UNTHROTTLED_BYTES, false) : new Grant(available, true);
     }
 
     void use(Grant grant, long bytes) {
@@ -68,23 +68,23 @@ final class RepairBudget {
 
     /** How long to wait after a grant of nothing. Clients may be gone before the bandwidth allows more. */
     Duration pause() {
-        Duration owed = bandwidth.untilAvailable();
-        return owed.compareTo(LOOK_PERIOD) < 0 ? owed : LOOK_PERIOD;
+        Duration wait = bandwidth.untilAvailable();
+        return wait.compareTo(SAMPLE_PERIOD) < 0 ? wait : SAMPLE_PERIOD;
     }
 
     private boolean isIdle(ClusterMap map, Volume volume) {
         boolean idle = true;
         for (Member member : volume.members()) {
             // Every node is looked at, so that each has an earlier look to compare with next time.
-            idle &= !BehindMembers.isLive(map, member.place()) || isIdle(member.node());
+            idle &= !map.answers(member.location()) || isIdle(member.node());
         }
         return idle;
     }
 
     private boolean isIdle(NodeId node) {
         long now = ticker.nanos();
-        Look before = looks.get(node);
-        if (before != null && now - before.nanos() < LOOK_PERIOD.toNanos()) {
+        Sample before = samples.get(node);
+        if (before != null && now - before.nanos() < SAMPLE_PERIOD.toNanos()) {
             return before.idle();
         }
         long bytes = clientBytes(node);
@@ -92,7 +92,7 @@ final class RepairBudget {
                 && before.clientBytes() != ChunkStore.UNKNOWN
                 && bytes >= before.clientBytes()
                 && bytes - before.clientBytes() < IDLE_BYTES_PER_SECOND * ((now - before.nanos()) / 1e9);
-        looks.put(node, new Look(now, bytes, idle));
+        samples.put(node, new Sample(now, bytes, idle));
         return idle;
     }
 

@@ -36,7 +36,7 @@ public final class RepairEngine {
     /** Copies under way at a time. With so many threads, copies from a node that hangs hold up no others. */
     static final int MAX_COPIES = MEMBERS_AT_A_TIME * Comparison.COPIES_AT_A_TIME + QueuedRepairs.AT_A_TIME;
 
-    private final RepairParts parts;
+    private final RepairContext context;
     private final RepairQueue queue;
     private final BehindMembers behind;
     private final RepairTally tally = new RepairTally();
@@ -51,7 +51,7 @@ public final class RepairEngine {
      * @param maps the newest cluster map that is known
      * @param copyThreads that wait for disks and other nodes
      */
-    public record Surroundings(
+    public record Environment(
             NodeId node,
             OwnChunks own,
             ChunkStores stores,
@@ -77,33 +77,33 @@ public final class RepairEngine {
     }
 
     /** @param queue of single chunks, to which anybody may add */
-    public RepairEngine(Surroundings surroundings, Pace pace, RepairQueue queue) {
+    public RepairEngine(Environment environment, Pace pace, RepairQueue queue) {
         ChunkCopier copier =
-                new ChunkCopier(surroundings.own(), surroundings.stores(), BufferPool.ofCount(PIECE_BYTES, MAX_COPIES));
-        this.parts = new RepairParts(
-                surroundings.node(),
-                surroundings.own(),
-                surroundings.stores(),
+                new ChunkCopier(environment.own(), environment.stores(), BufferPool.ofCount(PIECE_BYTES, MAX_COPIES));
+        this.context = new RepairContext(
+                environment.node(),
+                environment.own(),
+                environment.stores(),
                 copier,
                 new ChunkRebuilder(copier, BufferPool.ofCount(PIECE_BYTES, REBUILD_PIECES)),
-                surroundings.maps(),
-                surroundings.group(),
+                environment.maps(),
+                environment.group(),
                 new RepairBudget(
-                        new Bandwidth(pace.bytesPerSecond(), surroundings.ticker()),
-                        surroundings.stores(),
-                        surroundings.ticker()),
-                surroundings.copyThreads(),
-                surroundings.ticker());
+                        new Bandwidth(pace.bytesPerSecond(), environment.ticker()),
+                        environment.stores(),
+                        environment.ticker()),
+                environment.copyThreads(),
+                environment.ticker());
         this.queue = queue;
-        this.behind = new BehindMembers(surroundings.node(), surroundings.ticker(), MEMBERS_AT_A_TIME);
-        LossReports losses = new LossReports(parts);
+        this.behind = new BehindMembers(environment.node(), environment.ticker(), MEMBERS_AT_A_TIME);
+        LossReports losses = new LossReports(context);
         for (int i = 0; i < MEMBERS_AT_A_TIME; i++) {
-            catchUps.add(new CatchUp(parts, behind, losses, tally));
+            catchUps.add(new CatchUp(context, behind, losses, tally));
         }
         CrossCheck crossCheck = new CrossCheck(
-                parts, queue, tally, pace.crossCheckPeriod(), surroundings.clock(), surroundings.random());
+                context, queue, tally, pace.crossCheckPeriod(), environment.clock(), environment.random());
         this.steps = Stream.concat(
-                        catchUps.stream(), Stream.of(losses, new QueuedRepairs(parts, queue, tally), crossCheck))
+                        catchUps.stream(), Stream.of(losses, new QueuedRepairs(context, queue, tally), crossCheck))
                 .toList();
     }
 
@@ -119,7 +119,7 @@ public final class RepairEngine {
 
     /** Members of this node that are behind, by the map. */
     public int waitingMembers() {
-        return behind.count(parts.maps().get());
+        return behind.count(context.maps().get());
     }
 
     /** Single chunks that have to be repaired. */

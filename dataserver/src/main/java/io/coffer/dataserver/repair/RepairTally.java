@@ -7,7 +7,6 @@ public final class RepairTally {
     private final LongAdder copiedBytes = new LongAdder();
     private final LongAdder finished = new LongAdder();
     private final LongAdder postponed = new LongAdder();
-    private final LongAdder disagreements = new LongAdder();
     private final LongAdder repaired = new LongAdder();
     private final LongAdder failed = new LongAdder();
     private final LongAdder missing = new LongAdder();
@@ -19,7 +18,6 @@ public final class RepairTally {
      * @param copiedBytes to members that were behind
      * @param finished members that were behind and have everything now
      * @param postponed attempts at members that have to be made again
-     * @param disagreements about whether a member has everything
      * @param repaired single chunks
      * @param failed single chunks that nobody could provide
      * @param missing chunks that only a cross-check found
@@ -29,7 +27,6 @@ public final class RepairTally {
             long copiedBytes,
             long finished,
             long postponed,
-            long disagreements,
             long repaired,
             long failed,
             long missing,
@@ -45,10 +42,6 @@ public final class RepairTally {
 
     void postponed() {
         postponed.increment();
-    }
-
-    void disagreed() {
-        disagreements.increment();
     }
 
     void repaired() {
@@ -72,7 +65,6 @@ public final class RepairTally {
                 copiedBytes.sum(),
                 finished.sum(),
                 postponed.sum(),
-                disagreements.sum(),
                 repaired.sum(),
                 failed.sum(),
                 missing.sum(),

@@ -54,7 +54,7 @@ public final class StrayChunks implements RepairStep {
     private static final Duration IDLE = Duration.ofSeconds(2);
 
     /** A place where more chunks had to stay is not swept again until the next start, because each sweep asks about all of them. */
-    private static final int MOST_KEPT_TO_RETRY = 100;
+    private static final int MAX_KEPT_TO_RETRY = 100;
 
     private final NodeId node;
     private final OwnChunks own;
@@ -62,17 +62,17 @@ public final class StrayChunks implements RepairStep {
     private final Supplier<ClusterMap> maps;
 
     /** Disks that nobody has gone through since the start. */
-    private final Deque<DiskId> unseen = new ArrayDeque<>();
+    private final Deque<DiskId> unscanned = new ArrayDeque<>();
 
-    private @Nullable ExtentId seenUpTo;
+    private @Nullable ExtentId scannedUpTo;
 
     /** Where volumes were that have left. */
-    private final Set<Place> left = new LinkedHashSet<>();
+    private final Set<VolumeOnDisk> left = new LinkedHashSet<>();
 
     /** Places where a few chunks had to stay. They are swept again when the map changes, as their slots may have been repaired by then. */
-    private final Set<Place> unfinished = new LinkedHashSet<>();
+    private final Set<VolumeOnDisk> unfinished = new LinkedHashSet<>();
 
-    private @Nullable Place sweeping;
+    private @Nullable VolumeOnDisk sweeping;
     private @Nullable ExtentId sweptUpTo;
     private int kept;
 
@@ -83,11 +83,11 @@ public final class StrayChunks implements RepairStep {
     private Map<VolumeId, Long> seenEpochs = Map.of();
     private long seenRevision = -1;
 
-    private record Place(DiskId disk, VolumeId volume) {}
+    private record VolumeOnDisk(DiskId disk, VolumeId volume) {}
 
     private record Slot(DiskId disk, VolumeId volume, int index) {
-        Place place() {
-            return new Place(disk, volume);
+        VolumeOnDisk volumeOnDisk() {
+            return new VolumeOnDisk(disk, volume);
         }
     }
 
@@ -105,16 +105,16 @@ public final class StrayChunks implements RepairStep {
         if (map.revision() != seenRevision) {
             follow(map);
         }
-        Place place = sweeping == null ? next(map) : sweeping;
-        DiskId disk = unseen.peek();
-        if (place == null && disk == null) {
+        VolumeOnDisk volumeOnDisk = sweeping == null ? next(map) : sweeping;
+        DiskId disk = unscanned.peek();
+        if (volumeOnDisk == null && disk == null) {
             return IDLE;
         }
         try {
-            if (place != null) {
-                sweep(map, place);
+            if (volumeOnDisk != null) {
+                sweep(map, volumeOnDisk);
             } else if (disk != null) {
-                look(map, disk);
+                scanDisk(map, disk);
             }
             return BETWEEN_PAGES;
         } catch (ChunkException e) {
@@ -123,12 +123,12 @@ public final class StrayChunks implements RepairStep {
                 LOG.info("chunks of volumes that are elsewhere can't be deleted now: {}", obstacle);
             }
             lastObstacle = obstacle;
-            if (place != null) {
-                postpone(left, place, e);
+            if (volumeOnDisk != null) {
+                postpone(left, volumeOnDisk, e);
                 sweeping = null;
             } else if (disk != null) {
-                postpone(unseen, disk, e);
-                seenUpTo = null;
+                postpone(unscanned, disk, e);
+                scannedUpTo = null;
             }
             return IDLE;
         }
@@ -147,7 +147,7 @@ public final class StrayChunks implements RepairStep {
         for (Volume volume : map.volumes().values()) {
             for (int index = 0; index < volume.members().size(); index++) {
                 Member member = volume.members().get(index);
-                note(now, volume, index, member.place());
+                note(now, volume, index, member.location());
                 if (member.previous() != null) {
                     note(now, volume, index, member.previous());
                 }
@@ -158,7 +158,7 @@ public final class StrayChunks implements RepairStep {
                 .map(Disk::id)
                 .toList();
         if (seenRevision < 0) {
-            unseen.addAll(disks);
+            unscanned.addAll(disks);
         }
         followEpochs(map, disks);
         left.addAll(unfinished);
@@ -166,7 +166,7 @@ public final class StrayChunks implements RepairStep {
 
         for (Slot before : slots) {
             if (!now.contains(before)) {
-                leave(map, before.place());
+                leave(map, before.volumeOnDisk());
             }
         }
         slots = now;
@@ -179,69 +179,70 @@ public final class StrayChunks implements RepairStep {
         for (Volume volume : map.volumes().values()) {
             epochs.put(volume.id(), volume.epoch());
             if (seenRevision >= 0 && volume.epoch() > seenEpochs.getOrDefault(volume.id(), 0L) + 1) {
-                disks.forEach(disk -> sweepLater(new Place(disk, volume.id())));
+                disks.forEach(disk -> sweepLater(new VolumeOnDisk(disk, volume.id())));
             }
         }
         seenEpochs = epochs;
     }
 
-    private void sweepLater(Place place) {
-        left.add(place);
-        if (place.equals(sweeping)) {
+    private void sweepLater(VolumeOnDisk volumeOnDisk) {
+        left.add(volumeOnDisk);
+        if (volumeOnDisk.equals(sweeping)) {
             sweptUpTo = null;
         }
     }
 
-    private void note(Set<Slot> noted, Volume volume, int index, Member.Place place) {
-        if (place.node().equals(node)) {
-            noted.add(new Slot(place.disk(), volume.id(), index));
+    private void note(Set<Slot> noted, Volume volume, int index, Member.Location location) {
+        if (location.node().equals(node)) {
+            noted.add(new Slot(location.disk(), volume.id(), index));
         }
     }
 
-    private void leave(ClusterMap map, Place place) {
-        sweepLater(place);
-        Volume volume = map.volumes().get(place.volume());
+    private void leave(ClusterMap map, VolumeOnDisk volumeOnDisk) {
+        sweepLater(volumeOnDisk);
+        Volume volume = map.volumes().get(volumeOnDisk.volume());
         if (volume != null) {
             try {
                 // A writer with an old map would leave more here.
-                own.fence(place.disk(), volume.id(), volume.epoch());
+                own.fence(volumeOnDisk.disk(), volume.id(), volume.epoch());
             } catch (ChunkException e) {
-                LOG.debug("disk {} isn't fenced: {}", place.disk(), e.getMessage());
+                LOG.debug("disk {} isn't fenced: {}", volumeOnDisk.disk(), e.getMessage());
             }
         }
     }
 
-    private @Nullable Place next(ClusterMap map) {
+    private @Nullable VolumeOnDisk next(ClusterMap map) {
         sweptUpTo = null;
         kept = 0;
         sweeping = left.stream()
-                .filter(place -> isWhole(map, place.volume()))
+                .filter(volumeOnDisk -> isAllCurrent(map, volumeOnDisk.volume()))
                 .findFirst()
                 .orElse(null);
         return sweeping;
     }
 
-    private static boolean isWhole(ClusterMap map, VolumeId id) {
+    private static boolean isAllCurrent(ClusterMap map, VolumeId id) {
         Volume volume = map.volumes().get(id);
         return volume != null && volume.members().stream().allMatch(Member::isCurrent);
     }
 
-    private void sweep(ClusterMap map, Place place) throws ChunkException {
-        Volume volume = map.volumes().get(place.volume());
-        if (volume == null || !isWhole(map, place.volume())) {
+    private void sweep(ClusterMap map, VolumeOnDisk volumeOnDisk) throws ChunkException {
+        Volume volume = map.volumes().get(volumeOnDisk.volume());
+        if (volume == null || !isAllCurrent(map, volumeOnDisk.volume())) {
             sweeping = null;
             return;
         }
-        ChunkPage page = own.listVolume(place.disk(), place.volume(), sweptUpTo, PAGE);
+        ChunkPage page = own.listVolume(volumeOnDisk.disk(), volumeOnDisk.volume(), sweptUpTo, PAGE);
         boolean canBeRepaired = Exposure.of(map, volume).spare() > 0;
         List<ChunkAddress> strays = new ArrayList<>();
         for (ChunkDescriptor descriptor : page.chunks()) {
             ChunkAddress chunk = descriptor.address();
-            if (!isStray(place.disk(), chunk)) {
+            if (!isStray(volumeOnDisk.disk(), chunk)) {
                 continue;
             }
             if (isInItsSlot(volume, descriptor, canBeRepaired)) {
-                strays.add(new ChunkAddress(place.disk(), volume.id(), volume.epoch(), chunk.extent(), chunk.index()));
+                strays.add(new ChunkAddress(
+                        volumeOnDisk.disk(), volume.id(), volume.epoch(), chunk.extent(), chunk.index()));
             } else {
                 kept++;
             }
@@ -254,16 +255,16 @@ public final class StrayChunks implements RepairStep {
             }
             LOG.info(
                     "disk {}: deleted {} chunks of volume {}, which is elsewhere",
-                    place.disk(),
+                    volumeOnDisk.disk(),
                     strays.size(),
                     volume.id().value());
         }
         sweptUpTo = page.next();
         if (sweptUpTo == null) {
-            left.remove(place);
+            left.remove(volumeOnDisk);
             sweeping = null;
-            if (kept > 0 && kept <= MOST_KEPT_TO_RETRY) {
-                unfinished.add(place);
+            if (kept > 0 && kept <= MAX_KEPT_TO_RETRY) {
+                unfinished.add(volumeOnDisk);
             }
         }
     }
@@ -317,20 +318,20 @@ public final class StrayChunks implements RepairStep {
     }
 
     /** Looks for what left while this process wasn't there. */
-    private void look(ClusterMap map, DiskId disk) throws ChunkException {
-        List<ChunkDescriptor> page = own.list(disk, seenUpTo, Long.MAX_VALUE, PAGE);
+    private void scanDisk(ClusterMap map, DiskId disk) throws ChunkException {
+        List<ChunkDescriptor> page = own.list(disk, scannedUpTo, Long.MAX_VALUE, PAGE);
         for (ChunkDescriptor chunk : page) {
             // An unknown volume is a new one, or this map is old.
             if (isStray(disk, chunk.address())
                     && map.volumes().containsKey(chunk.address().volume())) {
-                left.add(new Place(disk, chunk.address().volume()));
+                left.add(new VolumeOnDisk(disk, chunk.address().volume()));
             }
         }
         if (page.isEmpty()) {
-            unseen.remove();
-            seenUpTo = null;
+            unscanned.remove();
+            scannedUpTo = null;
         } else {
-            seenUpTo = page.getLast().address().extent();
+            scannedUpTo = page.getLast().address().extent();
         }
     }
 

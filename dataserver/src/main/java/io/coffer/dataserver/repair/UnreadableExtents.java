@@ -1,6 +1,7 @@
 package io.coffer.dataserver.repair;
 
 import io.coffer.common.id.ExtentId;
+import io.coffer.common.repair.Completeness;
 import io.coffer.common.time.Ticker;
 import java.time.Duration;
 import java.util.HashMap;

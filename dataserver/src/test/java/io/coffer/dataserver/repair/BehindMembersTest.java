@@ -26,8 +26,8 @@ final class BehindMembersTest {
     /** Volumes of one copy that is behind, in this order on these disks. */
     private static ClusterMap map(int disks, int... places) {
         List<Volume> volumes = new ArrayList<>();
-        for (int place : places) {
-            Member behind = new Member(NODE, disk(place)).behindSince(5);
+        for (int location : places) {
+            Member behind = new Member(NODE, disk(location)).behindSince(5);
             volumes.add(new Volume(
                     new VolumeId(volumes.size() + 1),
                     1,
@@ -73,12 +73,12 @@ final class BehindMembersTest {
     @Test
     void anObstacleIsNewsOnceUntilItChangesOrIsOver() {
         BehindMembers.Slot slot = new BehindMembers.Slot(new VolumeId(1), 0);
-        assertThat(members.isNews(slot, "the disk isn't here")).isTrue();
-        assertThat(members.isNews(slot, "the disk isn't here")).isFalse();
-        assertThat(members.isNews(new BehindMembers.Slot(new VolumeId(1), 1), "the disk isn't here"))
+        assertThat(members.isNewObstacle(slot, "the disk isn't here")).isTrue();
+        assertThat(members.isNewObstacle(slot, "the disk isn't here")).isFalse();
+        assertThat(members.isNewObstacle(new BehindMembers.Slot(new VolumeId(1), 1), "the disk isn't here"))
                 .isTrue();
-        assertThat(members.isNews(slot, "the node can't be reached")).isTrue();
-        members.forgetObstacle(slot);
-        assertThat(members.isNews(slot, "the node can't be reached")).isTrue();
+        assertThat(members.isNewObstacle(slot, "the node can't be reached")).isTrue();
+        members.forget(slot);
+        assertThat(members.isNewObstacle(slot, "the node can't be reached")).isTrue();
     }
 }

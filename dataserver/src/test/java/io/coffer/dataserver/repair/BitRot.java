@@ -17,9 +17,9 @@ final class BitRot {
 
     /** Changes the byte at {@code offset} of the chunk that has these bytes, which the disk must hold exactly once. */
     static void damage(FileSystem disk, byte[] chunk, int offset) throws IOException {
-        Place place = find(disk, chunk, offset);
-        try (StorageFile file = disk.open(place.path(), OpenMode.READ_WRITE)) {
-            file.write(ByteBuffer.wrap(new byte[] {(byte) ~chunk[offset]}), place.position());
+        Place location = find(disk, chunk, offset);
+        try (StorageFile file = disk.open(location.path(), OpenMode.READ_WRITE)) {
+            file.write(ByteBuffer.wrap(new byte[] {(byte) ~chunk[offset]}), location.position());
         }
     }
 

@@ -111,7 +111,7 @@ final class ChunkRebuilderTest {
                         member(NEW).node(),
                         member(NEW).disk(),
                         Member.BEHIND_FROM_THE_START,
-                        member(slot).place(),
+                        member(slot).location(),
                         true));
         Volume volume =
                 new Volume(OpenStore.VOLUME, OpenStore.EPOCH, SCHEME.toString(), SCHEME, Volume.State.OPEN, members);

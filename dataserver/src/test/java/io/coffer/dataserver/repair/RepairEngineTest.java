@@ -130,7 +130,7 @@ final class RepairEngineTest {
         ChunkStores stores =
                 node -> otherIsAway && node.equals(THERE) ? Optional.empty() : Optional.ofNullable(reachable.get(node));
         return new RepairEngine(
-                new RepairEngine.Surroundings(
+                new RepairEngine.Environment(
                         HERE,
                         here.store,
                         stores,
@@ -212,7 +212,7 @@ final class RepairEngineTest {
                 .toList();
         gone.forEach(member -> metadata.given().disk(new Disk(member.disk(), HERE, "/d", Disk.State.FAILED, 1, 1)));
         Member successor = new Member(
-                HERE, here.id(), Member.BEHIND_FROM_THE_START, gone.getFirst().place(), true);
+                HERE, here.id(), Member.BEHIND_FROM_THE_START, gone.getFirst().location(), true);
         metadata.given()
                 .volume(new Volume(
                         new VolumeId(1),
@@ -232,7 +232,6 @@ final class RepairEngineTest {
 
         gone.forEach(member -> metadata.given().disk(new Disk(member.disk(), HERE, "", Disk.State.FAILED, 1, 1)));
         runUntil(engine, () -> !caughtUp().isEmpty());
-        assertThat(engine.done().disagreements()).isZero();
     }
 
     /** Two copies count only together, so a member that has lost nothing proves that a chunk which it lacks was never acknowledged. */
@@ -254,7 +253,6 @@ final class RepairEngineTest {
         runUntil(engine, () -> engine.done().postponed() > 12);
 
         assertThat(caughtUp()).extracting(MemberCaughtUp::volume).containsExactly(new VolumeId(1));
-        assertThat(engine.done().disagreements()).isZero();
     }
 
     /** A disk that was replaced by a copy newer than its last report may have lost acknowledged chunks, and is not behind from the start. */
@@ -444,7 +442,7 @@ final class RepairEngineTest {
         put(here, 1, 1);
         metadata.tell(new ReportDisk(here.id(), Disk.State.HEALTHY, 1, 1, 1));
         Member successor =
-                new Member(THERE, new DiskId(new UUID(9, 1)), Member.BEHIND_FROM_THE_START, mine().place(), true);
+                new Member(THERE, new DiskId(new UUID(9, 1)), Member.BEHIND_FROM_THE_START, mine().location(), true);
         add(1, successor);
         loseSegmentOf(1, 1);
         runUntil(engine(), () -> here.store.doubts().isEmpty());

@@ -73,7 +73,7 @@ final class MissingChunkTest {
         ClusterMap map = ClusterMap.of(
                 1, List.of(new Node(OpenStore.NODE, "", ""), new Node(THERE, "", "")), List.of(), List.of(volume));
         RepairEngine engine = new RepairEngine(
-                new RepairEngine.Surroundings(
+                new RepairEngine.Environment(
                         OpenStore.NODE,
                         served,
                         node -> Optional.of(node.equals(THERE) ? there.store : served),

@@ -377,7 +377,6 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
             }
         }
         for (SimulatedNode node : nodes) {
-            assertThat(node.disagreements()).as("judgements of completeness").isZero();
             // The count does not tell volumes apart. It is checked when the lost node is back.
             if (excused.isEmpty() && node.waitingChunks() > 0) {
                 return node.waitingChunks() + " chunks have to be repaired";

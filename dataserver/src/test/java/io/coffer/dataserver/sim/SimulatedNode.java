@@ -118,12 +118,6 @@ final class SimulatedNode {
                 : process.repair.engine().waitingChunks();
     }
 
-    long disagreements() {
-        return process == null || process.repair == null
-                ? 0
-                : process.repair.engine().done().disagreements();
-    }
-
     /** Whether a start since {@link #forgetStarts} met a sector that could not be read. The node cannot know what it held. */
     boolean startedWithUnreadPlaces() {
         return startedWithUnreadPlaces;

@@ -10,7 +10,6 @@ import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
-import io.coffer.common.placement.DiskChoice;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -82,12 +81,12 @@ final class Invariants {
         int slots = 0;
         for (int index = 0; index < volume.members().size(); index++) {
             Member member = volume.members().get(index);
-            if (isIntact(member.place(), extent, index)) {
+            if (isIntact(member.location(), extent, index)) {
                 slots++;
                 continue;
             }
             slots += isIntact(member.previous(), extent, index) ? 1 : 0;
-            SimulatedChunks.Content disk = cluster.content(member.place());
+            SimulatedChunks.Content disk = cluster.content(member.location());
             if (disk != null && disk.refused.contains(extent.key(index))) {
                 throw failure(
                         "extent %s counts, although member %d had no room for it: %s",
@@ -112,9 +111,9 @@ final class Invariants {
         int slots = 0;
         for (int index = 0; index < volume.members().size(); index++) {
             Member member = volume.members().get(index);
-            Member.Place previous = member.previous();
+            Member.Location previous = member.previous();
             SimulatedChunks.Key key = extent.key(index);
-            slots += seemsToHave(member.place(), key) || previous != null && seemsToHave(previous, key) ? 1 : 0;
+            slots += seemsToHave(member.location(), key) || previous != null && seemsToHave(previous, key) ? 1 : 0;
         }
         if (slots - spare < volume.scheme().readQuorum()) {
             throw failure(
@@ -128,7 +127,8 @@ final class Invariants {
         Set<DiskId> holders = new HashSet<>();
         for (int index = 0; index < volume.members().size(); index++) {
             Member member = volume.members().get(index);
-            if (seemsToHave(member.place(), extent.key(index)) && !isKnownDamaged(member.place(), extent.key(index))) {
+            if (seemsToHave(member.location(), extent.key(index))
+                    && !isKnownDamaged(member.location(), extent.key(index))) {
                 holders.add(member.disk());
             }
         }
@@ -142,15 +142,15 @@ final class Invariants {
     }
 
     /** Whether a place has a chunk, or has lost it in a way that the cluster map cannot show yet. */
-    private boolean seemsToHave(Member.Place place, SimulatedChunks.Key key) {
-        SimulatedChunks.Content disk = cluster.content(place);
+    private boolean seemsToHave(Member.Location location, SimulatedChunks.Key key) {
+        SimulatedChunks.Content disk = cluster.content(location);
         return disk == null || disk.setBackUnnoticed || disk.chunks.containsKey(key);
     }
 
-    private boolean isKnownDamaged(Member.Place place, SimulatedChunks.Key key) {
-        SimulatedChunks.Content disk = cluster.content(place);
+    private boolean isKnownDamaged(Member.Location location, SimulatedChunks.Key key) {
+        SimulatedChunks.Content disk = cluster.content(location);
         SimulatedChunks.Stored stored = disk == null ? null : disk.chunks.get(key);
-        return stored != null && cluster.node(place.node()).knowsDamage(stored);
+        return stored != null && cluster.node(location.node()).knowsDamage(stored);
     }
 
     /** Checks an object that was written while nothing was wrong but a lack of room: only a lost disk may lack one of its chunks. */
@@ -158,7 +158,7 @@ final class Invariants {
         for (Ledger.Extent extent : cluster.ledger.extents(key)) {
             Volume volume = cluster.metadata.map().volumes().get(extent.slice().volume());
             for (int index = 0; index < volume.members().size(); index++) {
-                if (!seemsToHave(volume.members().get(index).place(), extent.key(index))) {
+                if (!seemsToHave(volume.members().get(index).location(), extent.key(index))) {
                     throw failure(
                             "%s was written without member %d during a shortage: %s", key, index, describe(volume));
                 }
@@ -167,8 +167,8 @@ final class Invariants {
     }
 
     /** Whether a place has an undamaged chunk. One with other bytes than it should have is a failure. */
-    private boolean isIntact(Member.@Nullable Place place, Ledger.Extent extent, int index) {
-        SimulatedChunks.Content disk = place == null ? null : cluster.content(place);
+    private boolean isIntact(Member.@Nullable Location location, Ledger.Extent extent, int index) {
+        SimulatedChunks.Content disk = location == null ? null : cluster.content(location);
         SimulatedChunks.Stored stored = disk == null ? null : disk.chunks.get(extent.key(index));
         if (stored == null || stored.damaged) {
             return false;
@@ -176,7 +176,7 @@ final class Invariants {
         if (!stored.verified && !Arrays.equals(stored.bytes, extent.chunks().get(index))) {
             throw failure(
                     "chunk %d of extent %s has wrong bytes on %s",
-                    index, extent.slice().extent(), place);
+                    index, extent.slice().extent(), location);
         }
         stored.verified = true;
         return true;
@@ -196,17 +196,17 @@ final class Invariants {
 
     /** Whether enough chunks of an object are on nodes that a gateway can reach. */
     boolean isReadable(String key) {
-        Predicate<Member.@Nullable Place> isReached = place -> {
-            SimulatedNode node = place == null ? null : cluster.node(place.node());
+        Predicate<Member.@Nullable Location> isReached = location -> {
+            SimulatedNode node = location == null ? null : cluster.node(location.node());
             return node != null && node.serving && !node.frozen && !node.cutOff;
         };
         for (Ledger.Extent extent : cluster.ledger.extents(key)) {
             Volume volume = cluster.metadata.map().volumes().get(extent.slice().volume());
             long slots = IntStream.range(0, volume.members().size())
                     .filter(index -> Stream.of(
-                                    volume.members().get(index).place(),
+                                    volume.members().get(index).location(),
                                     volume.members().get(index).previous())
-                            .anyMatch(place -> isReached.test(place) && isIntact(place, extent, index)))
+                            .anyMatch(location -> isReached.test(location) && isIntact(location, extent, index)))
                     .count();
             if (slots < volume.scheme().readQuorum()) {
                 return false;
@@ -221,7 +221,9 @@ final class Invariants {
         ClusterMap map = cluster.metadata.map();
         for (Volume volume : map.volumes().values().stream().filter(among).toList()) {
             for (Member member : volume.members()) {
-                if (!member.isCurrent() || cluster.content(member.place()) == null || DiskChoice.isGone(map, member)) {
+                if (!member.isCurrent()
+                        || cluster.content(member.location()) == null
+                        || map.isGone(member.location())) {
                     return member + " is not whole in " + describe(volume);
                 }
             }
@@ -240,7 +242,7 @@ final class Invariants {
         for (Ledger.Extent extent : cluster.ledger.extents()) {
             Volume volume = map.volumes().get(extent.slice().volume());
             for (int index = 0; index < volume.members().size(); index++) {
-                if (!isIntact(volume.members().get(index).place(), extent, index)) {
+                if (!isIntact(volume.members().get(index).location(), extent, index)) {
                     return "chunk " + index + " of extent " + extent.slice().extent() + " is not repaired in "
                             + describe(volume);
                 }
@@ -261,7 +263,7 @@ final class Invariants {
     boolean hasUnprovableVolume() {
         return cluster.metadata.map().volumes().values().stream()
                 .anyMatch(volume -> volume.members().stream()
-                                .noneMatch(member -> member.isCurrent() && cluster.content(member.place()) != null)
+                                .noneMatch(member -> member.isCurrent() && cluster.content(member.location()) != null)
                         && volume.members().stream()
                                         .filter(this::mayHaveLostChunks)
                                         .count()
@@ -291,7 +293,7 @@ final class Invariants {
     }
 
     private boolean namesLostDisk(Member member) {
-        return cluster.content(member.place()) == null
+        return cluster.content(member.location()) == null
                 || member.previous() != null && cluster.content(member.previous()) == null;
     }
 
@@ -301,7 +303,7 @@ final class Invariants {
 
     private long emptiedSlots(Volume volume) {
         return volume.members().stream()
-                .filter(member -> member.isBehindFromTheStart() || cluster.content(member.place()) == null)
+                .filter(member -> member.isBehindFromTheStart() || cluster.content(member.location()) == null)
                 .count();
     }
 
@@ -341,7 +343,8 @@ final class Invariants {
             List<String> slots = new ArrayList<>();
             for (Member member : volume.members()) {
                 SimulatedChunks.Key key = new SimulatedChunks.Key(extent, volume.id(), slots.size());
-                slots.add(sign(member.place(), key) + (member.previous() == null ? "" : sign(member.previous(), key)));
+                slots.add(
+                        sign(member.location(), key) + (member.previous() == null ? "" : sign(member.previous(), key)));
             }
             if (!slots.stream().allMatch(slot -> slot.startsWith("+"))) {
                 text.append("\n%s %s %s".formatted(extent, slots, use));
@@ -350,8 +353,8 @@ final class Invariants {
         return text.toString();
     }
 
-    private String sign(Member.Place place, SimulatedChunks.Key key) {
-        SimulatedChunks.Content disk = cluster.content(place);
+    private String sign(Member.Location location, SimulatedChunks.Key key) {
+        SimulatedChunks.Content disk = cluster.content(location);
         SimulatedChunks.Stored stored = disk == null ? null : disk.chunks.get(key);
         return disk == null ? "x" : stored == null ? "-" : stored.damaged ? "!" : "+";
     }

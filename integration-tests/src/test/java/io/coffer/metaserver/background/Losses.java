@@ -73,8 +73,8 @@ final class Losses {
                 .flatMap(node -> node.disks.stream())
                 .filter(disk -> volume.members().stream()
                         .flatMap(member ->
-                                Stream.concat(Stream.of(member.place()), Stream.ofNullable(member.previous())))
-                        .noneMatch(place -> place.disk().equals(disk.id)))
+                                Stream.concat(Stream.of(member.location()), Stream.ofNullable(member.previous())))
+                        .noneMatch(location -> location.disk().equals(disk.id)))
                 .filter(disk -> disk.chunks.keySet().stream()
                         .anyMatch(key -> key.volume().equals(volume.id())))
                 .toList();
@@ -95,7 +95,7 @@ final class Losses {
             int impaired = 0;
             boolean isRebuilding = false;
             for (Member member : volume.members()) {
-                SimulatedChunks.Content disk = cluster.content(member.place());
+                SimulatedChunks.Content disk = cluster.content(member.location());
                 SimulatedChunks.Content before = member.previous() == null ? null : cluster.content(member.previous());
                 boolean isVictim = disk != null && victims.contains(disk) || before != null && victims.contains(before);
                 hit += isVictim ? 1 : 0;

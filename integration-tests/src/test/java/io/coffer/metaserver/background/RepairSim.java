@@ -183,7 +183,7 @@ final class RepairSim {
                 Volume volume =
                         cluster.metadata.map().volumes().get(extent.slice().volume());
                 SimulatedChunks.Content disk =
-                        cluster.content(volume.members().getFirst().place());
+                        cluster.content(volume.members().getFirst().location());
                 disk.full = true;
                 disk.chunks.get(extent.key(0)).damaged = true;
 
@@ -240,7 +240,7 @@ final class RepairSim {
                 .min(Comparator.comparing(Volume::id))
                 .orElseThrow()
                 .members()
-                .forEach(member -> cluster.content(member.place()).full = false);
+                .forEach(member -> cluster.content(member.location()).full = false);
         cluster.reportDisks();
         run.network.time.advance(Duration.ofSeconds(20));
         run.gateways.getLast().write(1001);

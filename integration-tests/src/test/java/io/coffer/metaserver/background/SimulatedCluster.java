@@ -176,8 +176,8 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     }
 
     /** What is on a disk, or null if the disk is lost. */
-    SimulatedChunks.@Nullable Content content(Member.Place place) {
-        return node(place.node()).disk(place.disk());
+    SimulatedChunks.@Nullable Content content(Member.Location location) {
+        return node(location.node()).disk(location.disk());
     }
 
     @Override

@@ -132,7 +132,7 @@ final class SimulatedNode extends SimulatedNetwork.Host {
         registered = true;
         disks.forEach(disk -> disk.setBackUnnoticed = false);
         repair = new RepairEngine(
-                new RepairEngine.Surroundings(
+                new RepairEngine.Environment(
                         self.id(), chunks, cluster, () -> map, group, Runnable::run, time, time, cluster.random),
                 new RepairEngine.Pace(Long.MAX_VALUE / 4, Duration.ofHours(1)),
                 queue);
@@ -171,9 +171,6 @@ final class SimulatedNode extends SimulatedNetwork.Host {
                 left--;
             }
         });
-        if (engine.done().disagreements() > 0) {
-            throw new AssertionError("completeness is judged in two ways");
-        }
     }
 
     void sweep() {

@@ -5,7 +5,6 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
-import io.coffer.common.placement.DiskChoice;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -57,7 +56,7 @@ public record BackupRetention(Duration keepDeleted, int minFreePercent) {
      */
     private boolean isNearlyFull(ClusterMap map, Member member, Map<DiskId, Long> freed) {
         Disk disk = map.disks().get(member.disk());
-        if (disk == null || DiskChoice.isGone(map, member)) {
+        if (disk == null || map.isGone(member.location())) {
             return false;
         }
         double bound = disk.totalBytes() / 100.0 * minFreePercent;

@@ -107,7 +107,7 @@ final class Chunks {
             batches.computeIfAbsent(member.disk(), disk -> new Batch(member.node()))
                     .chunks
                     .add(new ChunkAddress(member.disk(), volume.id(), volume.epoch(), extent, index));
-            Member.Place previous = member.previous();
+            Member.Location previous = member.previous();
             if (previous != null) {
                 Batch batch = batches.computeIfAbsent(previous.disk(), disk -> new Batch(previous.node()));
                 ChunkAddress chunk = new ChunkAddress(previous.disk(), volume.id(), volume.epoch(), extent, index);

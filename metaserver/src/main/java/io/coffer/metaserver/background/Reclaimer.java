@@ -9,7 +9,6 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
-import io.coffer.common.placement.DiskChoice;
 import io.coffer.common.time.WallClock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -145,7 +144,7 @@ final class Reclaimer implements Step {
     }
 
     private static boolean hasLostMember(ClusterMap map, Volume volume) {
-        return volume.members().stream().anyMatch(member -> DiskChoice.isGone(map, member));
+        return volume.members().stream().anyMatch(member -> map.isGone(member.location()));
     }
 
     /** Reads the cluster map, and ends all postponements if a disk has returned. */

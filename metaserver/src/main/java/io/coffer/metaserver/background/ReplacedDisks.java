@@ -62,7 +62,7 @@ final class ReplacedDisks implements Step {
     }
 
     private static @Nullable DiskId previous(Member member) {
-        Member.Place previous = member.previous();
+        Member.Location previous = member.previous();
         return previous == null ? null : previous.disk();
     }
 }

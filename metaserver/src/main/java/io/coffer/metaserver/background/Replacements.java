@@ -12,6 +12,7 @@ import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.placement.DiskChoice;
 import io.coffer.common.placement.DiskRoom;
+import io.coffer.common.repair.Completeness;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,7 +25,7 @@ import java.util.stream.IntStream;
 
 /**
  * Which members of volumes get another disk: those that are gone, those whose disk is too full for them, those of nodes that an operator wants
- * empty, and those that {@link Respreading} finds a better place for. A pure function of the cluster map and the stalled members. No move ever adds
+ * empty, and those that {@link Rebalancing} finds a better place for. A pure function of the cluster map and the stalled members. No move ever adds
  * a member to a domain that has as many as the rule allows.
  *
  * <p>All gone members of a volume are replaced at once, but only while the others can fill the new disks: without sources a new disk would gain
@@ -71,7 +72,7 @@ final class Replacements {
     }
 
     /** @param slots those that may get another disk now */
-    private record Wish(Volume volume, Reason reason, int spare, List<Integer> slots) {}
+    private record Request(Volume volume, Reason reason, int spare, List<Integer> slots) {}
 
     private Replacements(ClusterMap map, Set<StalledMembers.Slot> stalled) {
         this.map = map;
@@ -81,9 +82,8 @@ final class Replacements {
         for (Volume volume : map.volumes().values()) {
             choice.count(volume.members());
             // A member that waits for its sources takes no bandwidth, and must not keep other volumes from its disk.
-            boolean hasSources =
-                    DiskChoice.liveCurrent(map, volume) >= volume.scheme().readQuorum()
-                            || Exposure.of(map, volume).spare() >= 0;
+            boolean hasSources = map.countCurrent(volume) >= volume.scheme().readQuorum()
+                    || Exposure.of(map, volume).spare() >= 0;
             for (Member member : volume.members()) {
                 if (hasSources && member.isBehindFromTheStart()) {
                     filling.merge(member.disk(), 1, Integer::sum);
@@ -98,39 +98,39 @@ final class Replacements {
     }
 
     private Plan plan(int limit) {
-        List<Wish> wishes = new ArrayList<>();
+        List<Request> requests = new ArrayList<>();
         List<Volume> settled = new ArrayList<>();
         for (Volume volume : map.volumes().values()) {
-            if (!wishes.addAll(wishes(volume))) {
+            if (!requests.addAll(requests(volume))) {
                 settled.add(volume);
             }
         }
-        wishes.sort(Comparator.comparing(Wish::reason)
-                .thenComparingInt(Wish::spare)
-                .thenComparing(wish -> wish.volume().id()));
+        requests.sort(Comparator.comparing(Request::reason)
+                .thenComparingInt(Request::spare)
+                .thenComparing(request -> request.volume().id()));
         List<Move> moves = new ArrayList<>();
-        for (Wish wish : wishes) {
+        for (Request request : requests) {
             if (moves.size() < limit
                     && moves.stream()
                             .noneMatch(move ->
-                                    move.before().id().equals(wish.volume().id()))) {
-                fulfil(wish).ifPresent(moves::add);
+                                    move.before().id().equals(request.volume().id()))) {
+                toMove(request).ifPresent(moves::add);
             }
         }
         int waiting = map.volumes().size() - settled.size() - moves.size();
-        moves.addAll(respread(settled, limit - moves.size()));
+        moves.addAll(rebalance(settled, limit - moves.size()));
         return new Plan(moves, waiting);
     }
 
     /** A volume may have several, so that a member without a place to go does not hold up the others. */
-    private List<Wish> wishes(Volume volume) {
+    private List<Request> requests(Volume volume) {
         List<Integer> gone = new ArrayList<>();
         List<Integer> tooFull = new ArrayList<>();
         List<Integer> draining = new ArrayList<>();
         for (int index = 0; index < volume.members().size(); index++) {
             Member member = volume.members().get(index);
             Node node = map.nodes().get(member.node());
-            if (DiskChoice.isGone(map, member)) {
+            if (map.isGone(member.location())) {
                 gone.add(index);
                 continue;
             }
@@ -141,21 +141,22 @@ final class Replacements {
                 draining.add(index);
             }
         }
-        List<Wish> wishes = new ArrayList<>();
+        List<Request> requests = new ArrayList<>();
         if (!gone.isEmpty()) {
-            wishes.add(wish(volume, Reason.GONE, gone, member -> mayReplace(volume, member)));
+            requests.add(request(volume, Reason.GONE, gone, member -> mayReplace(volume, member)));
         }
         if (!tooFull.isEmpty()) {
-            wishes.add(wish(volume, Reason.TOO_FULL, tooFull, member -> mayMove(volume, member)));
+            requests.add(request(volume, Reason.TOO_FULL, tooFull, member -> mayMove(volume, member)));
         }
         if (!draining.isEmpty()) {
-            wishes.add(wish(volume, Reason.DRAINING, draining, member -> gone.isEmpty() && mayDrain(volume, member)));
+            requests.add(
+                    request(volume, Reason.DRAINING, draining, member -> gone.isEmpty() && mayDrain(volume, member)));
         }
-        return wishes;
+        return requests;
     }
 
-    private Wish wish(Volume volume, Reason reason, List<Integer> slots, Predicate<Member> mayGo) {
-        return new Wish(
+    private Request request(Volume volume, Reason reason, List<Integer> slots, Predicate<Member> mayGo) {
+        return new Request(
                 volume,
                 reason,
                 Exposure.of(map, volume).spare(),
@@ -193,12 +194,12 @@ final class Replacements {
 
     private List<Member> answeringOthers(Volume volume, Member member) {
         return volume.members().stream()
-                .filter(other -> !other.equals(member) && map.answers(other.place()))
+                .filter(other -> !other.equals(member) && map.answers(other.location()))
                 .toList();
     }
 
     private boolean isBehindWithoutLoss(Member member) {
-        Member.Place previous = member.previous();
+        Member.Location previous = member.previous();
         return previous == null
                 ? !member.isCurrent() && !member.isBehindFromTheStart()
                 : member.previousComplete() && map.answers(previous);
@@ -218,13 +219,13 @@ final class Replacements {
      * no member is current, they get time to catch up first, unless one of them is stalled.
      */
     private boolean mayReplace(Volume volume, Member member) {
-        int current = DiskChoice.liveCurrent(map, volume);
+        if (member.previous() != null) {
+            return !Completeness.isAwaitedTarget(map, volume, member) || mayMoveAgain(volume, member);
+        }
+        int current = map.countCurrent(volume);
         int needed = volume.scheme().readQuorum();
         if (current >= needed) {
             return true;
-        }
-        if (member.previous() != null) {
-            return map.isAbandoned(member.place()) || mayMoveAgain(volume, member);
         }
         boolean hasStalledSource =
                 volume.members().stream().anyMatch(other -> isStalled(volume, other) && isBehindWithoutLoss(other));
@@ -234,8 +235,8 @@ final class Replacements {
     /** A slot whose member went during a move can still be read at its previous place. */
     private long slotsWithSource(Volume volume) {
         return volume.members().stream()
-                .filter(member -> !DiskChoice.isGone(map, member)
-                        || member.previous() != null && !DiskChoice.isGone(map, member.previous()))
+                .filter(member ->
+                        !map.isGone(member.location()) || member.previous() != null && !map.isGone(member.previous()))
                 .count();
     }
 
@@ -245,9 +246,9 @@ final class Replacements {
      */
     private boolean isUnprovable(Volume volume) {
         long left = volume.members().stream()
-                .filter(member -> !DiskChoice.isGone(map, member) && !member.isBehindFromTheStart())
+                .filter(member -> !map.isGone(member.location()) && !member.isBehindFromTheStart())
                 .count();
-        return left >= volume.scheme().readQuorum() && left < volume.scheme().inEveryQuorum();
+        return left >= volume.scheme().readQuorum() && !Completeness.coversEveryQuorum(volume.scheme(), left);
     }
 
     private boolean isAllCurrent(Volume volume) {
@@ -259,22 +260,22 @@ final class Replacements {
         return node != null && node.state() == Node.State.UP;
     }
 
-    private Optional<Move> fulfil(Wish wish) {
+    private Optional<Move> toMove(Request request) {
         // A volume that the next loss would hurt does not queue behind those that have more left.
-        boolean isUrgent = wish.reason() != Reason.DRAINING && wish.spare() <= 0;
-        int mostFilling = isUrgent ? Limits.URGENT_FILLING_PER_DISK : Limits.FILLING_PER_DISK;
-        Volume after = wish.volume();
-        long bytes = room.memberBytes(wish.volume());
-        for (int index : wish.slots()) {
-            Optional<Disk> disk = target(after, index, wish.reason(), bytes, mostFilling);
+        boolean isUrgent = request.reason() != Reason.DRAINING && request.spare() <= 0;
+        int maxFilling = isUrgent ? Limits.URGENT_FILLING_PER_DISK : Limits.FILLING_PER_DISK;
+        Volume after = request.volume();
+        long bytes = room.memberBytes(request.volume());
+        for (int index : request.slots()) {
+            Optional<Disk> disk = target(after, index, request.reason(), bytes, maxFilling);
             if (disk.isPresent()) {
                 after = with(after, index, disk.get(), bytes);
-                if (wish.reason() != Reason.GONE) {
+                if (request.reason() != Reason.GONE) {
                     break;
                 }
             }
         }
-        return after.equals(wish.volume()) ? Optional.empty() : Optional.of(new Move(wish.volume(), after));
+        return after.equals(request.volume()) ? Optional.empty() : Optional.of(new Move(request.volume(), after));
     }
 
     /**
@@ -282,8 +283,8 @@ final class Replacements {
      * that must not prevent a repair or a drain, so these finally take any disk with room. A stalled member does not: it would leave a part of
      * itself on one disk after the other.
      */
-    private Optional<Disk> target(Volume volume, int index, Reason reason, long bytes, int mostFilling) {
-        Predicate<Disk> isFree = disk -> canFill(disk, mostFilling);
+    private Optional<Disk> target(Volume volume, int index, Reason reason, long bytes, int maxFilling) {
+        Predicate<Disk> isFree = disk -> canFill(disk, maxFilling);
         Predicate<Disk> fits = disk -> disk.hasRoom() && room.fits(disk, bytes);
         Optional<Disk> best = target(volume, index, isFree.and(disk -> room.isAmple(disk, bytes)))
                 .or(() -> target(volume, index, isFree.and(fits)));
@@ -307,7 +308,7 @@ final class Replacements {
             if (member.previous() != null) {
                 taken.add(member.previous().disk());
             }
-            if (!DiskChoice.isGone(map, member)) {
+            if (!map.isGone(member.location())) {
                 staying.add(member.disk());
             }
         }
@@ -321,14 +322,14 @@ final class Replacements {
     }
 
     /** These moves can wait, so they go only to disks that fill nothing else. */
-    private List<Move> respread(List<Volume> volumes, int limit) {
-        Respreading respreading = new Respreading(choice, room);
+    private List<Move> rebalance(List<Volume> volumes, int limit) {
+        Rebalancing rebalancing = new Rebalancing(choice, room);
         List<Move> moves = new ArrayList<>();
         for (Volume volume : volumes) {
             if (moves.size() < limit
                     && isAllCurrent(volume)
                     && volume.members().stream().allMatch(this::isUp)) {
-                respreading
+                rebalancing
                         .of(volume, disk -> canFill(disk, 1))
                         .ifPresent(swap -> moves.add(
                                 new Move(volume, with(volume, swap.index(), swap.disk(), room.memberBytes(volume)))));
@@ -337,12 +338,12 @@ final class Replacements {
         return moves;
     }
 
-    private boolean canFill(Disk disk, int mostFilling) {
-        return disk.hasRoom() && filling.getOrDefault(disk.id(), 0) < mostFilling;
+    private boolean canFill(Disk disk, int maxFilling) {
+        return disk.hasRoom() && filling.getOrDefault(disk.id(), 0) < maxFilling;
     }
 
     private Volume with(Volume volume, int index, Disk disk, long bytes) {
-        room.promise(disk.id(), bytes);
+        room.reserve(disk.id(), bytes);
         List<Member> members = new ArrayList<>(volume.members());
         members.set(index, new Member(disk.node(), disk.id()));
         filling.merge(disk.id(), 1, Integer::sum);

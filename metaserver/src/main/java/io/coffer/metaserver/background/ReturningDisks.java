@@ -5,7 +5,6 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.DiskId;
-import io.coffer.common.placement.DiskChoice;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -21,7 +20,7 @@ final class ReturningDisks {
 
     /** Watches for disks that had failed or whose nodes were lost. */
     static ReturningDisks afterLoss() {
-        return new ReturningDisks((map, disk) -> DiskChoice.isGone(map, new Member.Place(disk.node(), disk.id())));
+        return new ReturningDisks((map, disk) -> map.isGone(new Member.Location(disk.node(), disk.id())));
     }
 
     /** Watches also for the disks of nodes that were down briefly. */

@@ -36,7 +36,7 @@ final class StalledMembers {
         Set<Slot> stalled = new HashSet<>();
         for (Volume volume : map.volumes().values()) {
             for (Member member : volume.members()) {
-                if (member.isCurrent() || !map.answers(member.place())) {
+                if (member.isCurrent() || !map.answers(member.location())) {
                     continue;
                 }
                 Slot slot = new Slot(volume.id(), member.disk());

@@ -9,6 +9,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.placement.DiskChoice;
+import io.coffer.common.repair.Completeness;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,16 +52,16 @@ final class VolumeWidening {
                         && !asked.contains(VolumeKind.of(volume))
                         && volume.members().stream().noneMatch(Member::isBehindFromTheStart)
                         // With a disk missing nobody can tell when the new members have everything.
-                        && volume.members().stream().noneMatch(member -> DiskChoice.isGone(map, member)))
+                        && volume.members().stream().noneMatch(member -> map.isGone(member.location())))
                 .sorted(Comparator.comparing(Volume::id))
                 .flatMap(volume -> widening.widen(volume, next(volume, wanted)).stream())
                 .toList();
     }
 
     private static ProtectionScheme.Replicated next(Volume volume, ProtectionScheme.Replicated wanted) {
-        int whole = volume.members().size();
+        int present = volume.members().size();
         ProtectionScheme.Replicated next = wanted;
-        while (next.copies() > whole + 1 && next.copies() - next.writeQuorum() + 1 > whole) {
+        while (next.copies() > present + 1 && !Completeness.coversEveryQuorum(next, present)) {
             next = new ProtectionScheme.Replicated(next.copies() - 1);
         }
         return next;

@@ -42,12 +42,12 @@ public final class DiskSurvey {
     private final GroupStore scratch;
     private final FoundChunks known = new FoundChunks();
     private final Map<NodeId, Node> nodes = new LinkedHashMap<>();
-    private final Map<Member.Place, DiskStatus> disks = new LinkedHashMap<>();
+    private final Map<Member.Location, DiskStatus> disks = new LinkedHashMap<>();
     private @Nullable Successors successors;
     private Unknown unknown = new Unknown(0, 0, Long.MAX_VALUE, 0);
 
     /** A disk that has chunks of one slot of a volume. */
-    record Holder(int slot, Member.Place place) {}
+    record Holder(int slot, Member.Location location) {}
 
     /**
      * Chunks that the metadata don't name, with the times at which the oldest and the newest were stored.
@@ -73,10 +73,10 @@ public final class DiskSurvey {
         List<DiskStatus> own = chunks.disks();
         nodes.put(node.id(), node);
         for (DiskStatus disk : own) {
-            Member.Place place = new Member.Place(node.id(), disk.disk());
+            Member.Location location = new Member.Location(node.id(), disk.disk());
             try {
-                list(place, chunks);
-                keepLatest(place, disk);
+                list(location, chunks);
+                keepLatest(location, disk);
             } catch (ChunkException e) {
                 trouble.accept("The disk at " + disk.path() + " can't be looked at: " + e.getMessage());
             }
@@ -84,30 +84,30 @@ public final class DiskSurvey {
     }
 
     /** An adoption can leave a copy of a disk at its former node. That copy has obeyed no later map. */
-    private void keepLatest(Member.Place place, DiskStatus disk) {
+    private void keepLatest(Member.Location location, DiskStatus disk) {
         disks.entrySet()
-                .removeIf(other -> other.getKey().disk().equals(place.disk())
+                .removeIf(other -> other.getKey().disk().equals(location.disk())
                         && other.getValue().obeyedRevision() <= disk.obeyedRevision());
-        if (disks.keySet().stream().noneMatch(other -> other.disk().equals(place.disk()))) {
-            disks.put(place, disk);
+        if (disks.keySet().stream().noneMatch(other -> other.disk().equals(location.disk()))) {
+            disks.put(location, disk);
         }
     }
 
-    private void list(Member.Place place, ChunkStore chunks) throws ChunkException {
+    private void list(Member.Location location, ChunkStore chunks) throws ChunkException {
         Successors later = successors();
-        List<ChunkDescriptor> page = chunks.list(place.disk(), null, Long.MAX_VALUE, PAGE);
+        List<ChunkDescriptor> page = chunks.list(location.disk(), null, Long.MAX_VALUE, PAGE);
         while (!page.isEmpty()) {
             Transaction tx = scratch.begin();
             for (ChunkDescriptor chunk : page) {
                 ChunkAddress address = chunk.address();
                 if (metadata.knows(address.extent())) {
-                    note(tx, Placed.of(address), new Holder(address.index(), place));
-                } else if (!later.offer(tx, place, chunk)) {
+                    note(tx, Placed.of(address), new Holder(address.index(), location));
+                } else if (!later.offer(tx, location, chunk)) {
                     noteUnknown(address.extent(), chunk.length());
                 }
             }
             scratch.commit(tx, SCRATCH_INDEX);
-            page = chunks.list(place.disk(), page.getLast().address().extent(), Long.MAX_VALUE, PAGE);
+            page = chunks.list(location.disk(), page.getLast().address().extent(), Long.MAX_VALUE, PAGE);
         }
     }
 
@@ -146,7 +146,7 @@ public final class DiskSurvey {
     }
 
     /** The disks that were listed to their ends. */
-    Map<Member.Place, DiskStatus> disks() {
+    Map<Member.Location, DiskStatus> disks() {
         return disks;
     }
 
@@ -154,7 +154,7 @@ public final class DiskSurvey {
     Volume relocate(Volume backedUp) {
         Volume volume = atPresentNodes(backedUp);
         long away = volume.members().stream()
-                .filter(member -> !disks.containsKey(member.place()))
+                .filter(member -> !disks.containsKey(member.location()))
                 .count();
         Census census = census(volume.id(), volume.scheme().readQuorum() - away);
         return new VolumeRelocation(volume, census.chunks, census.extents, disks.keySet()).result();
@@ -163,7 +163,7 @@ public final class DiskSurvey {
     /** Other nodes may have adopted disks since the backup. */
     private Volume atPresentNodes(Volume volume) {
         List<Member> members = new ArrayList<>(volume.members());
-        disks.keySet().forEach(place -> members.replaceAll(member -> member.with(place)));
+        disks.keySet().forEach(location -> members.replaceAll(member -> member.with(location)));
         return new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), volume.state(), members);
     }
 
@@ -206,14 +206,15 @@ public final class DiskSurvey {
         int found = 0;
         for (int slot = 0; slot < volume.members().size(); slot++) {
             Member member = volume.members().get(slot);
-            if (has(placed, slot, member.place()) || has(placed, slot, member.previous())) {
+            if (has(placed, slot, member.location()) || has(placed, slot, member.previous())) {
                 found++;
             }
         }
         return found - volume.scheme().readQuorum();
     }
 
-    private boolean has(Placed placed, int slot, Member.@Nullable Place place) {
-        return place != null && known.has(scratch.begin(), listOf(placed.volume()), placed, new Holder(slot, place));
+    private boolean has(Placed placed, int slot, Member.@Nullable Location location) {
+        return location != null
+                && known.has(scratch.begin(), listOf(placed.volume()), placed, new Holder(slot, location));
     }
 }

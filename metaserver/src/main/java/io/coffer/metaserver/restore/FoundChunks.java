@@ -28,8 +28,8 @@ final class FoundChunks {
     private static final int EXTENT_BYTES = 2 * Long.BYTES;
     private static final int PLACED_BYTES = EXTENT_BYTES + Long.BYTES;
 
-    private final List<Member.Place> places = new ArrayList<>();
-    private final Map<Member.Place, Integer> numbers = new HashMap<>();
+    private final List<Member.Location> places = new ArrayList<>();
+    private final Map<Member.Location, Integer> numbers = new HashMap<>();
 
     /** An extent in a volume. A write that was tried again may have left chunks of one extent in two volumes. */
     record Placed(ExtentId extent, VolumeId volume) {
@@ -74,12 +74,12 @@ final class FoundChunks {
                 .put(ContentRows.extent(placed.extent()))
                 .putLong(placed.volume().value())
                 .putInt(holder.slot())
-                .putInt(numbers.computeIfAbsent(holder.place(), this::number))
+                .putInt(numbers.computeIfAbsent(holder.location(), this::number))
                 .array();
     }
 
-    private int number(Member.Place place) {
-        places.add(place);
+    private int number(Member.Location location) {
+        places.add(location);
         return places.size() - 1;
     }
 }

@@ -60,12 +60,17 @@ final class RenewedMap {
      */
     Map<VolumeId, Volume> adopt(DiskSurvey survey, Map<VolumeId, VolumeKind> needed) {
         survey.nodes().forEach(this::put);
-        survey.disks().forEach((place, disk) -> {
+        survey.disks().forEach((location, disk) -> {
             tx.put(
                     ClusterRows.DISKS,
                     ClusterRows.disk(disk.disk()),
                     new Disk(
-                            disk.disk(), place.node(), disk.path(), disk.state(), disk.totalBytes(), disk.freeBytes()));
+                            disk.disk(),
+                            location.node(),
+                            disk.path(),
+                            disk.state(),
+                            disk.totalBytes(),
+                            disk.freeBytes()));
             if (!before.disks().containsKey(disk.disk())) {
                 tx.put(
                         ClusterRows.DISK_REPORTS,

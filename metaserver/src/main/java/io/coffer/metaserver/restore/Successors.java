@@ -79,7 +79,7 @@ final class Successors {
      *
      * @param tx of the scratch store
      */
-    boolean offer(Transaction tx, Member.Place place, ChunkDescriptor chunk) {
+    boolean offer(Transaction tx, Member.Location location, ChunkDescriptor chunk) {
         if (!(chunk.scheme() instanceof ProtectionScheme.ErasureCoded scheme)) {
             return false;
         }
@@ -94,7 +94,10 @@ final class Successors {
             return false;
         }
         chunks.add(
-                tx, key(CHUNKS, extent, chunk.extentLength()), Placed.of(address), new Holder(address.index(), place));
+                tx,
+                key(CHUNKS, extent, chunk.extentLength()),
+                Placed.of(address),
+                new Holder(address.index(), location));
         return true;
     }
 
@@ -158,7 +161,7 @@ final class Successors {
         chunks.each(scratch.begin(), key(CHUNKS, standIn.extent(), standIn.extentLength()), (placed, holders) -> {
             ProtectionScheme scheme = Objects.requireNonNull(schemes.get(placed.volume()));
             List<Holder> listed = holders.stream()
-                    .filter(holder -> survey.disks().containsKey(holder.place()))
+                    .filter(holder -> survey.disks().containsKey(holder.location()))
                     .toList();
             found.add(new Candidate(placed, scheme, holders, FoundChunks.slots(listed) - scheme.readQuorum()));
         });

@@ -36,22 +36,22 @@ final class VolumeRelocation {
 
     private final Map<Holder, Long> chunks;
     private final long extents;
-    private final Set<Member.Place> listed;
+    private final Set<Member.Location> listed;
 
     /** The disk of each slot; no disk has two. */
-    private final NavigableMap<Integer, Member.Place> places = new TreeMap<>();
+    private final NavigableMap<Integer, Member.Location> places = new TreeMap<>();
 
     /**
      * @param chunks how many chunks of the backup's extents each disk has of this volume
      * @param extents how many of these extents were found on any disk
      * @param listed the disks whose content is known
      */
-    VolumeRelocation(Volume volume, Map<Holder, Long> chunks, long extents, Set<Member.Place> listed) {
+    VolumeRelocation(Volume volume, Map<Holder, Long> chunks, long extents, Set<Member.Location> listed) {
         this(volume, volume.members(), chunks, extents, listed);
     }
 
     private VolumeRelocation(
-            Volume volume, List<Member> former, Map<Holder, Long> chunks, long extents, Set<Member.Place> listed) {
+            Volume volume, List<Member> former, Map<Holder, Long> chunks, long extents, Set<Member.Location> listed) {
         this.volume = volume;
         this.former = former;
         this.chunks = chunks;
@@ -61,9 +61,9 @@ final class VolumeRelocation {
 
     /** A coded volume that only its chunks tell of. It takes no new extents, since nobody has checked how its members are spread. */
     static Volume discover(
-            VolumeId id, VolumeKind kind, Map<Holder, Long> chunks, long extents, Set<Member.Place> listed) {
+            VolumeId id, VolumeKind kind, Map<Holder, Long> chunks, long extents, Set<Member.Location> listed) {
         List<Member> unknown = madeUp(listed, kind.scheme().width()).stream()
-                .map(place -> new Member(place.node(), place.disk()))
+                .map(location -> new Member(location.node(), location.disk()))
                 .toList();
         Volume volume = new Volume(id, 1, kind.toString(), kind.scheme(), Volume.State.READ_ONLY, unknown);
         return new VolumeRelocation(volume, List.of(), chunks, extents, listed).result();
@@ -74,14 +74,14 @@ final class VolumeRelocation {
         int before = volume.members().size();
         int widest = coded ? before : ProtectionScheme.MAX_COPIES;
         chunks.keySet().stream()
-                .filter(holder -> listed.contains(holder.place()) && holder.slot() < widest)
+                .filter(holder -> listed.contains(holder.location()) && holder.slot() < widest)
                 .sorted(Comparator.comparingLong(this::count)
                         .thenComparing(this::isAsBefore)
                         .reversed())
-                .forEach(holder -> assign(holder.slot(), holder.place()));
+                .forEach(holder -> assign(holder.slot(), holder.location()));
         int width = places.isEmpty() ? before : Math.max(before, places.lastKey() + 1);
         for (int slot = 0; slot < former.size(); slot++) {
-            assign(slot, former.get(slot).place());
+            assign(slot, former.get(slot).location());
         }
         // What is left are slots of which nothing was found, and whose disk has another slot now or isn't known.
         if (places.size() < width) {
@@ -89,7 +89,7 @@ final class VolumeRelocation {
                     width,
                     coded
                             ? madeUp(listed, width)
-                            : Stream.concat(former.stream().map(Member::place), listed.stream())
+                            : Stream.concat(former.stream().map(Member::location), listed.stream())
                                     .toList());
         }
         List<Member> members = IntStream.range(0, width)
@@ -104,29 +104,29 @@ final class VolumeRelocation {
         return new Volume(volume.id(), volume.epoch(), grown.toString(), grown.scheme(), volume.state(), members);
     }
 
-    private void fill(int width, List<Member.Place> spare) {
+    private void fill(int width, List<Member.Location> spare) {
         for (int slot = 0; slot < width; slot++) {
-            for (Member.Place place : spare) {
-                assign(slot, place);
+            for (Member.Location location : spare) {
+                assign(slot, location);
             }
         }
     }
 
     /** Disks that don't exist, on a node that does. All volumes get the same ones, so that there are few. */
-    private static List<Member.Place> madeUp(Set<Member.Place> listed, int count) {
+    private static List<Member.Location> madeUp(Set<Member.Location> listed, int count) {
         NodeId node = listed.stream()
-                .map(Member.Place::node)
+                .map(Member.Location::node)
                 .min(Comparator.comparing(NodeId::value))
                 .orElseThrow();
         return IntStream.range(0, count)
                 .mapToObj(number -> UUID.nameUUIDFromBytes((node + " " + number).getBytes(StandardCharsets.UTF_8)))
-                .map(id -> new Member.Place(node, new DiskId(id)))
+                .map(id -> new Member.Location(node, new DiskId(id)))
                 .toList();
     }
 
-    private void assign(int slot, Member.Place place) {
-        if (!places.containsValue(place)) {
-            places.putIfAbsent(slot, place);
+    private void assign(int slot, Member.Location location) {
+        if (!places.containsValue(location)) {
+            places.putIfAbsent(slot, location);
         }
     }
 
@@ -135,7 +135,7 @@ final class VolumeRelocation {
     }
 
     private boolean isAsBefore(Holder holder) {
-        return before(holder.slot()).map(Member::place).equals(Optional.of(holder.place()));
+        return before(holder.slot()).map(Member::location).equals(Optional.of(holder.location()));
     }
 
     private Optional<Member> before(int slot) {
@@ -144,34 +144,34 @@ final class VolumeRelocation {
 
     private Member member(int slot) {
         Holder holder = new Holder(slot, Objects.requireNonNull(places.get(slot)));
-        Member.Place place = holder.place();
-        if (isAsBefore(holder) && (!listed.contains(place) || count(holder) == extents)) {
+        Member.Location location = holder.location();
+        if (isAsBefore(holder) && (!listed.contains(location) || count(holder) == extents)) {
             return before(slot).orElseThrow();
         }
-        Member.Place previous = secondPlace(slot, count(holder) < extents).orElse(null);
+        Member.Location previous = secondPlace(slot, count(holder) < extents).orElse(null);
         if (count(holder) == 0) {
-            return new Member(place.node(), place.disk(), Member.BEHIND_FROM_THE_START, previous, false);
+            return new Member(location.node(), location.disk(), Member.BEHIND_FROM_THE_START, previous, false);
         }
         boolean complete = count(holder) == extents && previous == null && !mayBeHalfFilled(slot);
-        return new Member(place.node(), place.disk(), complete ? 0 : Member.BEHIND_AT_ANY_AGE, previous, false);
+        return new Member(location.node(), location.disk(), complete ? 0 : Member.BEHIND_AT_ANY_AGE, previous, false);
     }
 
     /** Whether the slot was added since the backup, and a member that is away may have extents that were not yet copied to it. */
     private boolean mayBeHalfFilled(int slot) {
-        return before(slot).isEmpty() && former.stream().anyMatch(member -> !listed.contains(member.place()));
+        return before(slot).isEmpty() && former.stream().anyMatch(member -> !listed.contains(member.location()));
     }
 
     /** Another disk that may have what the slot's disk lacks: one with chunks of the slot, or one that had the slot and is away. */
-    private Optional<Member.Place> secondPlace(int slot, boolean lacksSome) {
-        Stream<Member.Place> holding = chunks.keySet().stream()
-                .filter(other -> lacksSome && other.slot() == slot && listed.contains(other.place()))
+    private Optional<Member.Location> secondPlace(int slot, boolean lacksSome) {
+        Stream<Member.Location> holding = chunks.keySet().stream()
+                .filter(other -> lacksSome && other.slot() == slot && listed.contains(other.location()))
                 .sorted(Comparator.comparingLong(this::count).reversed())
-                .map(Holder::place);
-        Stream<Member.Place> away = before(slot).stream()
-                .flatMap(member -> Stream.concat(Stream.of(member.place()), Stream.ofNullable(member.previous())))
-                .filter(place -> !listed.contains(place));
+                .map(Holder::location);
+        Stream<Member.Location> away = before(slot).stream()
+                .flatMap(member -> Stream.concat(Stream.of(member.location()), Stream.ofNullable(member.previous())))
+                .filter(location -> !listed.contains(location));
         return Stream.concat(holding, away)
-                .filter(place -> !places.containsValue(place))
+                .filter(location -> !places.containsValue(location))
                 .findFirst();
     }
 }

@@ -162,7 +162,7 @@ final class CodedPlacementTest {
                 volume.id(),
                 0,
                 member -> new Member(
-                        member.node(), member.disk(), 1, topology.member(90).place(), true));
+                        member.node(), member.disk(), 1, topology.member(90).location(), true));
         topology.change(volume.id(), 5, member -> member.behindSince(500));
         topology.set(1, Node.State.LOST);
         topology.set(2, Node.State.LOST);

@@ -41,7 +41,7 @@ final class GroupVersionsTest {
 
     @Test
     void onlyANewClusterBeginsWithTheNewestVersion() throws Exception {
-        GroupVersions.begin(cluster.calls(), KnownVersions.UNTOLD);
+        GroupVersions.begin(cluster.calls(), KnownVersions.UNREPORTED);
         assertThat(metadata.version(GroupId.SYSTEM)).isEqualTo(1);
         metadata.tell(new ClusterCommand.InitializeCluster(new ClusterId(new UUID(1, 1))));
         GroupVersions.begin(cluster.calls(), KnownVersions.OWN);

@@ -51,8 +51,8 @@ final class ReplacedDisksTest {
         Disk lost = disk(1, "", Disk.State.FAILED);
         Disk source = disk(2, "", Disk.State.FAILED);
         Disk healthy = disk(3, "/a", Disk.State.HEALTHY);
-        Member filling =
-                new Member(NODE, healthy.id(), Member.BEHIND_FROM_THE_START, new Member.Place(NODE, source.id()), true);
+        Member filling = new Member(
+                NODE, healthy.id(), Member.BEHIND_FROM_THE_START, new Member.Location(NODE, source.id()), true);
         assertThat(replaced(List.of(lost, source, healthy), new Member(NODE, lost.id()), filling))
                 .isEmpty();
     }

@@ -82,7 +82,7 @@ final class ReplacementsTest {
     void thePreviousPlaceOfAGoneMemberIsASourceForTheOthers() {
         Topology topology = Topology.racks(6, 6, 1);
         Volume volume = topology.volume("ec-2+1", 10, 20, 30);
-        Member.Place previous = topology.member(40).place();
+        Member.Location previous = topology.member(40).location();
         topology.change(volume.id(), 1, member -> new Member(member.node(), member.disk(), 1, previous, true));
         topology.set(2, Node.State.LOST);
         topology.set(30, Disk.State.FAILED);
@@ -101,7 +101,7 @@ final class ReplacementsTest {
         Topology topology = Topology.racks(6, 6, 1);
         Volume volume = topology.volume("ec-2+1", 10, 20, 30);
         for (int index = 1; index <= 2; index++) {
-            Member.Place previous = topology.member(30 + 10 * index).place();
+            Member.Location previous = topology.member(30 + 10 * index).location();
             topology.change(volume.id(), index, member -> new Member(member.node(), member.disk(), 1, previous, true));
             topology.set(10 + 10 * index, Disk.State.FAILED);
         }
@@ -117,8 +117,8 @@ final class ReplacementsTest {
     void aGoneTargetOfAMoveIsReplacedIfAnotherMovingMemberHasLostNothing() {
         Topology topology = Topology.racks(6, 6, 1);
         Volume volume = topology.volume("ec-2+1", 10, 20, 30);
-        Member.Place first = topology.member(40).place();
-        Member.Place second = topology.member(50).place();
+        Member.Location first = topology.member(40).location();
+        Member.Location second = topology.member(50).location();
         topology.change(volume.id(), 0, member -> new Member(member.node(), member.disk(), 1, first, true));
         topology.change(volume.id(), 1, member -> new Member(member.node(), member.disk(), 1, second, true));
         topology.set(1, Node.State.LOST);
@@ -150,7 +150,7 @@ final class ReplacementsTest {
     void aGoneMemberIsReplacedFromOneThatIsStalledInAMove() {
         Topology topology = Topology.racks(4, 4, 1);
         Volume volume = topology.volume(10, 20);
-        Member.Place previous = topology.member(30).place();
+        Member.Location previous = topology.member(30).location();
         topology.change(volume.id(), 1, member -> new Member(member.node(), member.disk(), 1, previous, true));
         topology.set(1, Node.State.LOST);
         assertThat(plan(topology).moves()).as("it may still catch up").isEmpty();
@@ -306,8 +306,8 @@ final class ReplacementsTest {
                 .map(node -> 10 * node)
                 .toArray();
         Volume volume = topology.volume(scheme, disks);
-        Member.Place drained = topology.member(50).place();
-        Member.Place failed = topology.member(60).place();
+        Member.Location drained = topology.member(50).location();
+        Member.Location failed = topology.member(60).location();
         topology.set(60, Disk.State.FAILED);
         topology.change(volume.id(), 0, member -> new Member(member.node(), member.disk(), 1, drained, true));
         for (int index = 1; index < disks.length - 1; index++) {

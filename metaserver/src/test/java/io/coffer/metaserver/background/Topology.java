@@ -185,7 +185,7 @@ final class Topology {
         List<Member> members = new ArrayList<>(move.before().members());
         for (int index : move.indexes()) {
             Member after = move.after().members().get(index);
-            Member.Place previous = members.get(index).place();
+            Member.Location previous = members.get(index).location();
             members.set(index, new Member(after.node(), after.disk(), Member.BEHIND_FROM_THE_START, previous, true));
         }
         put(move.before(), members, move.before().epoch() + 1);

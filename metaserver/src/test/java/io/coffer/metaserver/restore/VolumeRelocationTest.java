@@ -19,15 +19,15 @@ import org.junit.jupiter.api.Test;
 
 /** Ten extents of a volume were found; the cases differ in where. */
 final class VolumeRelocationTest {
-    private static final Member.Place A = place(1);
-    private static final Member.Place B = place(2);
-    private static final Member.Place C = place(3);
+    private static final Member.Location A = location(1);
+    private static final Member.Location B = location(2);
+    private static final Member.Location C = location(3);
 
-    private static Member.Place place(int number) {
-        return new Member.Place(new NodeId(new UUID(0, number)), new DiskId(new UUID(1, number)));
+    private static Member.Location location(int number) {
+        return new Member.Location(new NodeId(new UUID(0, number)), new DiskId(new UUID(1, number)));
     }
 
-    private static Volume on(Member.Place... places) {
+    private static Volume on(Member.Location... places) {
         ProtectionScheme scheme = new ProtectionScheme.Replicated(places.length);
         return new Volume(
                 new VolumeId(1),
@@ -36,11 +36,11 @@ final class VolumeRelocationTest {
                 scheme,
                 Volume.State.OPEN,
                 Stream.of(places)
-                        .map(place -> new Member(place.node(), place.disk()))
+                        .map(location -> new Member(location.node(), location.disk()))
                         .toList());
     }
 
-    private static Volume relocate(Volume volume, Map<Holder, Long> chunks, Member.Place... listed) {
+    private static Volume relocate(Volume volume, Map<Holder, Long> chunks, Member.Location... listed) {
         return new VolumeRelocation(volume, chunks, 10, Set.of(listed)).result();
     }
 
@@ -60,7 +60,7 @@ final class VolumeRelocationTest {
     void aFormerDiskThatIsAwayStaysAPlaceToReadFrom() {
         Member member =
                 relocate(on(A), Map.of(new Holder(0, B), 10L), B).members().getFirst();
-        assertThat(member.place()).isEqualTo(B);
+        assertThat(member.location()).isEqualTo(B);
         assertThat(member.previous()).isEqualTo(A);
         assertThat(member.isBehindFromTheStart()).isFalse();
     }
@@ -70,7 +70,7 @@ final class VolumeRelocationTest {
         Member member = relocate(on(A), Map.of(new Holder(0, A), 6L, new Holder(0, B), 4L), A, B)
                 .members()
                 .getFirst();
-        assertThat(member.place()).isEqualTo(A);
+        assertThat(member.location()).isEqualTo(A);
         assertThat(member.previous()).isEqualTo(B);
     }
 
@@ -86,7 +86,7 @@ final class VolumeRelocationTest {
     void aDiskThatHasAnotherSlotNowIsNoMemberTwice() {
         List<Member> members =
                 relocate(on(A, B), Map.of(new Holder(0, B), 10L), A, B).members();
-        assertThat(members).extracting(Member::place).containsExactly(B, A);
+        assertThat(members).extracting(Member::location).containsExactly(B, A);
         assertThat(members).extracting(Member::isCurrent).containsExactly(true, false);
     }
 
@@ -99,12 +99,12 @@ final class VolumeRelocationTest {
     @Test
     void anAddedCopyMayBeHalfFilledWhileTheDiskThatFilledItIsAway() {
         List<Member> members = relocate(on(A), Map.of(new Holder(1, B), 10L), B).members();
-        assertThat(members).extracting(Member::place).containsExactly(A, B);
+        assertThat(members).extracting(Member::location).containsExactly(A, B);
         assertThat(members).extracting(Member::isCurrent).containsExactly(true, false);
         assertThat(members.getLast().isBehindFromTheStart()).isFalse();
     }
 
-    private static Volume of(String kind, Member.Place... places) {
+    private static Volume of(String kind, Member.Location... places) {
         return new Volume(
                 new VolumeId(1),
                 1,
@@ -131,16 +131,17 @@ final class VolumeRelocationTest {
         List<Member> members = relocate(
                         of("ec-2+1", A, B, C), Map.of(new Holder(0, B), 10L, new Holder(2, C), 10L), B, C)
                 .members();
-        assertThat(members.get(0).place()).isEqualTo(B);
+        assertThat(members.get(0).location()).isEqualTo(B);
         assertThat(members.get(0).previous()).isEqualTo(A);
-        assertThat(members.get(1).place()).isNotIn(A, B, C);
+        assertThat(members.get(1).location()).isNotIn(A, B, C);
         assertThat(members.get(1).isBehindFromTheStart()).isTrue();
     }
 
     @Test
     void aCodedVolumeNeverGrows() {
         Volume volume = of("ec-2+1", A, B, C);
-        Map<Holder, Long> chunks = Map.of(new Holder(0, A), 10L, new Holder(1, B), 10L, new Holder(3, place(4)), 10L);
-        assertThat(relocate(volume, chunks, A, B, place(4))).isEqualTo(volume);
+        Map<Holder, Long> chunks =
+                Map.of(new Holder(0, A), 10L, new Holder(1, B), 10L, new Holder(3, location(4)), 10L);
+        assertThat(relocate(volume, chunks, A, B, location(4))).isEqualTo(volume);
     }
 }

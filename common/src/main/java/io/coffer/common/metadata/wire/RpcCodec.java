@@ -100,6 +100,6 @@ public final class RpcCodec {
 
     /** What a heartbeat tells; 0 from a program that doesn't. */
     private static KnownVersions known(int oldest, int newest) {
-        return newest == 0 ? KnownVersions.UNTOLD : new KnownVersions(oldest, newest);
+        return newest == 0 ? KnownVersions.UNREPORTED : new KnownVersions(oldest, newest);
     }
 }

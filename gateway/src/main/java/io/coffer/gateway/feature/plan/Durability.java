@@ -99,9 +99,9 @@ record Durability(Duration rebuild, double annualLoss, String weakest, double an
         int width = kind.scheme().width();
         return Math.max(
                 1,
-                layout.domains().room(spread.level(), spread.most(), disks) > width
+                layout.domains().room(spread.level(), spread.maxPerDomain(), disks) > width
                         ? disks.size() - width
-                        : layout.domains().neighbours(spread.level(), lost.id(), disks) - spread.most());
+                        : layout.domains().neighbours(spread.level(), lost.id(), disks) - spread.maxPerDomain());
     }
 
     /** One member fails, and as many more as are borne fail before it is whole again. */

@@ -64,7 +64,7 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
                 Optional.of(new Outlook(
                         "at most %d of the %d members of a volume in one %s%s"
                                 .formatted(
-                                        spread.most(),
+                                        spread.maxPerDomain(),
                                         large.scheme().width(),
                                         spread.level(),
                                         policy.sites().isAny()

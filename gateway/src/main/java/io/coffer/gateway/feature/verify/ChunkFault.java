@@ -31,7 +31,7 @@ public record ChunkFault(int index, State state, String node, String diskId, Str
         }
     }
 
-    static ChunkFault of(ClusterMap map, int index, Member.Place place, State state) {
+    static ChunkFault of(ClusterMap map, int index, Member.Location place, State state) {
         Node node = map.nodes().get(place.node());
         Disk disk = map.disks().get(place.disk());
         return new ChunkFault(

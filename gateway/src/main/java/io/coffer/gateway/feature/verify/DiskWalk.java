@@ -64,7 +64,7 @@ final class DiskWalk {
         if (disk == null) {
             return diskAfter(at.disk());
         }
-        Member.Place place = new Member.Place(disk.node(), disk.id());
+        Member.Location place = new Member.Location(disk.node(), disk.id());
         try {
             List<ChunkDescriptor> page = disks.ask(
                             place, store -> store.list(disk.id(), at.after(), Long.MAX_VALUE, LISTED))
@@ -80,7 +80,7 @@ final class DiskWalk {
         return diskAfter(disk.id());
     }
 
-    private Map<Kind, List<ChunkDescriptor>> compare(OnDisk at, Member.Place place, List<ChunkDescriptor> page)
+    private Map<Kind, List<ChunkDescriptor>> compare(OnDisk at, Member.Location place, List<ChunkDescriptor> page)
             throws RequestException, ChunkException {
         Set<ExtentId> unnamed = lookups.uncounted(
                 page.stream().map(chunk -> chunk.address().extent()).distinct().toList(),
@@ -103,7 +103,7 @@ final class DiskWalk {
     }
 
     /** The metadata forget an extent once its chunks are deleted, which may have happened since the page was listed. */
-    private Set<ChunkAddress> listAgain(OnDisk at, Member.Place place) throws ChunkException {
+    private Set<ChunkAddress> listAgain(OnDisk at, Member.Location place) throws ChunkException {
         return disks
                 .ask(place, store -> store.list(place.disk(), at.after(), Long.MAX_VALUE, 2 * LISTED))
                 .await()
@@ -112,7 +112,7 @@ final class DiskWalk {
                 .collect(Collectors.toSet());
     }
 
-    private boolean isMisplaced(Member.Place place, ChunkAddress chunk) throws RequestException {
+    private boolean isMisplaced(Member.Location place, ChunkAddress chunk) throws RequestException {
         Volume known = disks.map().volumes().get(chunk.volume());
         if (known != null && hasSlot(known, chunk.index(), place)) {
             return false;
@@ -125,12 +125,12 @@ final class DiskWalk {
         return now.isEmpty() || !hasSlot(now.get(), chunk.index(), place);
     }
 
-    private static boolean hasSlot(Volume volume, int index, Member.Place place) {
+    private static boolean hasSlot(Volume volume, int index, Member.Location place) {
         if (index >= volume.members().size()) {
             return false;
         }
         Member member = volume.members().get(index);
-        return place.equals(member.place()) || place.equals(member.previous());
+        return place.equals(member.location()) || place.equals(member.previous());
     }
 
     private DiskFinding finding(Kind kind, Disk disk, List<ChunkDescriptor> chunks) {

@@ -64,7 +64,7 @@ final class Disks {
         return map;
     }
 
-    <T> Pending<T> ask(Member.Place place, Question<T> question) {
+    <T> Pending<T> ask(Member.Location place, Question<T> question) {
         Node node = map.nodes().get(place.node());
         Optional<ChunkStore> store = stores.of(place.node());
         if (store.isEmpty() || silent.contains(place.disk()) || (node != null && node.state() != Node.State.UP)) {

@@ -113,7 +113,7 @@ final class ExtentCheck {
 
     private void tell(Member member, ChunkAddress chunk) {
         try {
-            disks.ask(member.place(), store -> {
+            disks.ask(member.location(), store -> {
                         store.reportMissing(chunk);
                         return chunk;
                     })

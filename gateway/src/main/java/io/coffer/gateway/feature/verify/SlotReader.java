@@ -26,9 +26,9 @@ final class SlotReader {
     private final boolean quick;
 
     /** The places that may still give a cell, the member first. */
-    private final List<Member.Place> places = new ArrayList<>();
+    private final List<Member.Location> places = new ArrayList<>();
 
-    private final Map<Member.Place, State> refusals = new LinkedHashMap<>();
+    private final Map<Member.Location, State> refusals = new LinkedHashMap<>();
     private @Nullable ByteBuffer buffer;
     private Disks.@Nullable Pending<ByteBuffer> pending;
     private long offset;
@@ -43,7 +43,7 @@ final class SlotReader {
         this.index = index;
         this.quick = quick;
         Member member = volume.members().get(index);
-        places.add(member.place());
+        places.add(member.location());
         if (member.previous() != null) {
             places.add(member.previous());
         }
@@ -59,7 +59,7 @@ final class SlotReader {
     /** The cell that was asked for, or null if no place gives it. */
     @Nullable
     ByteBuffer finish() {
-        for (Member.Place place : List.copyOf(places)) {
+        for (Member.Location place : List.copyOf(places)) {
             Disks.Pending<ByteBuffer> asked = pending == null ? ask(place) : pending;
             pending = null;
             try {
@@ -78,7 +78,7 @@ final class SlotReader {
         return null;
     }
 
-    private Disks.Pending<ByteBuffer> ask(Member.Place place) {
+    private Disks.Pending<ByteBuffer> ask(Member.Location place) {
         ChunkAddress chunk = new ChunkAddress(place.disk(), volume.id(), volume.epoch(), extent, index);
         ByteBuffer target = buffer == null ? ByteBuffer.allocate(quick ? 0 : length) : buffer;
         buffer = target;

@@ -15,7 +15,7 @@ import io.coffer.gateway.store.metadata.MemberHealth;
  */
 public record ChunkPlaces(
         ClusterMapCache maps, ChunkStores stores, MemberHealth health, RepairRequests repairs, String location) {
-    ChunkStore store(Member.Place place) throws ChunkException {
+    ChunkStore store(Member.Location place) throws ChunkException {
         return stores.of(place.node())
                 .orElseThrow(() -> new ChunkException(ChunkError.UNAVAILABLE, "unknown node " + place.node()));
     }

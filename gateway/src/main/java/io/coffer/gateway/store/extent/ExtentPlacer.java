@@ -195,7 +195,7 @@ public final class ExtentPlacer {
     }
 
     private Optional<Volume> chooseAny(
-            List<VolumeKind> kinds, Predicate<Volume> refused, Predicate<Member.Place> avoided, long turn)
+            List<VolumeKind> kinds, Predicate<Volume> refused, Predicate<Member.Location> avoided, long turn)
             throws RequestException {
         for (VolumeKind kind : kinds) {
             Optional<Volume> volume = choose(kind.toString(), refused, avoided, false, turn);
@@ -208,7 +208,7 @@ public final class ExtentPlacer {
 
     private boolean hasFullMember(Volume volume) {
         for (Member member : volume.members()) {
-            if (places.health().isFull(member.place())) {
+            if (places.health().isFull(member.location())) {
                 return true;
             }
         }
@@ -233,7 +233,7 @@ public final class ExtentPlacer {
     }
 
     private Optional<Volume> choose(
-            String policy, Predicate<Volume> refused, Predicate<Member.Place> avoided, boolean wholeOnly, long turn)
+            String policy, Predicate<Volume> refused, Predicate<Member.Location> avoided, boolean wholeOnly, long turn)
             throws RequestException {
         VolumePlacement current = placement.following(places.maps().get());
         placement = current;

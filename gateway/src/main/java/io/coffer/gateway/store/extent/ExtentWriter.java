@@ -128,12 +128,12 @@ final class ExtentWriter implements AutoCloseable {
         long absentees = encoder == null
                 ? 0
                 : volume.members().stream()
-                        .map(Member::place)
+                        .map(Member::location)
                         .filter(writer::isAbsent)
                         .count();
         boolean leaveOut = absentees > 0 && scheme.width() - absentees >= scheme.writeQuorum();
         for (int index = 0; index < scheme.width(); index++) {
-            Member.Place place = volume.members().get(index).place();
+            Member.Location place = volume.members().get(index).location();
             if (!leaveOut || !writer.isAbsent(place)) {
                 writer.create(index, new ChunkDescriptor(writer.address(index), scheme, chunkLength, length));
             }
@@ -142,18 +142,18 @@ final class ExtentWriter implements AutoCloseable {
         return writer;
     }
 
-    private boolean isAbsent(Member.Place place) {
+    private boolean isAbsent(Member.Location place) {
         return (!VolumePlacement.takesWrites(map, place) || places.health().avoidWrites(place)) && canCatchUp(place);
     }
 
-    private boolean canCatchUp(Member.Place place) {
+    private boolean canCatchUp(Member.Location place) {
         return !map.isNearlyFull(place.disk()) && !places.health().isFull(place);
     }
 
     private void create(int index, ChunkDescriptor chunk) {
         try {
             ChunkWriter writer =
-                    places.store(volume.members().get(index).place()).create(chunk);
+                    places.store(volume.members().get(index).location()).create(chunk);
             writers.set(index, writer);
             if (encoder != null) {
                 openings.set(index, writer.opened());
@@ -227,7 +227,7 @@ final class ExtentWriter implements AutoCloseable {
         if (laggards.waited(index, System.nanoTime() - begun)
                 && writers.get(index) != null
                 && alive() > toGoOn()
-                && canCatchUp(volume.members().get(index).place())) {
+                && canCatchUp(volume.members().get(index).location())) {
             fail(index, new ChunkException(ChunkError.OVERLOADED, "it holds up the other members"));
         }
     }
@@ -383,10 +383,10 @@ final class ExtentWriter implements AutoCloseable {
             CompletableFuture<Void> commit = commits.get(index);
             if (commit != null
                     && !isOverdue(index, commit)
-                    && !places.health().avoidDeletes(volume.members().get(index).place())) {
+                    && !places.health().avoidDeletes(volume.members().get(index).location())) {
                 awaitEnd(commit, deadline);
                 try {
-                    places.store(volume.members().get(index).place()).delete(address(index));
+                    places.store(volume.members().get(index).location()).delete(address(index));
                 } catch (ChunkException e) {
                     LOG.debug("extent {} stays for the orphan collector: {}", extent, e.getMessage());
                 }
@@ -426,7 +426,7 @@ final class ExtentWriter implements AutoCloseable {
         if (writer != null) {
             writer.close();
         }
-        Member.Place place = volume.members().get(index).place();
+        Member.Location place = volume.members().get(index).location();
         if (!Thread.currentThread().isInterrupted()) {
             places.health().failed(place, cause.error());
         }

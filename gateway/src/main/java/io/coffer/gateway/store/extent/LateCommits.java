@@ -66,10 +66,10 @@ final class LateCommits {
     private boolean has(Volume volume, ExtentId extent, int index) {
         Member member = volume.members().get(index);
         try {
-            return places.store(member.place())
+            return places.store(member.location())
                     .has(new ChunkAddress(member.disk(), volume.id(), volume.epoch(), extent, index));
         } catch (ChunkException e) {
-            places.health().failed(member.place(), e.error());
+            places.health().failed(member.location(), e.error());
             return false;
         }
     }

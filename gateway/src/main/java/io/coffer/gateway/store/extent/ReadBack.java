@@ -35,7 +35,7 @@ final class ReadBack {
                 Member member = volume.members().get(index);
                 ByteBuffer cell = cells.computeIfAbsent(index, any -> ByteBuffer.allocate(cellLength));
                 ChunkAddress chunk = new ChunkAddress(member.disk(), volume.id(), volume.epoch(), extent, index);
-                places.store(member.place()).read(chunk, offset, cell.clear().limit(cellLength));
+                places.store(member.location()).read(chunk, offset, cell.clear().limit(cellLength));
                 cell.rewind();
             }
             if (!agreement.holds(cells) || !agreement.isPaddedWithZeros(cells, offset)) {

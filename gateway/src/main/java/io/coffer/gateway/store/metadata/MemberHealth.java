@@ -36,7 +36,7 @@ public final class MemberHealth {
     }
 
     /** Notes what a place answered. */
-    public void failed(Member.Place place, ChunkError error) {
+    public void failed(Member.Location place, ChunkError error) {
         switch (error) {
             case UNAVAILABLE -> avoid(nodes, place.node(), AVOIDED);
             case DISK_FULL -> avoid(fullDisks, place.disk(), AVOIDED);
@@ -48,31 +48,31 @@ public final class MemberHealth {
     }
 
     /** Notes that another copy was read in the time that this one took. */
-    public void overtaken(Member.Place place) {
+    public void overtaken(Member.Location place) {
         avoid(slow, place.node(), SLOW);
     }
 
     /** Notes that a disk kept a reader of a coded extent waiting for so long. */
-    public void slow(Member.Place place, Duration waited) {
+    public void slow(Member.Location place, Duration waited) {
         Duration time = waited.multipliedBy(SLOW_FACTOR);
         avoid(slowDisks, place.disk(), time.compareTo(LONGEST_SLOW) < 0 ? time : LONGEST_SLOW);
     }
 
-    public boolean avoidWrites(Member.Place place) {
+    public boolean avoidWrites(Member.Location place) {
         return isAvoided(nodes, place.node()) || isAvoided(disks, place.disk()) || isFull(place);
     }
 
     /** Whether its disk has lately refused a write for lack of room. */
-    public boolean isFull(Member.Place place) {
+    public boolean isFull(Member.Location place) {
         return isAvoided(fullDisks, place.disk());
     }
 
     /** Whether nothing can be asked of it. A disk that takes no writes still deletes. */
-    public boolean avoidDeletes(Member.Place place) {
+    public boolean avoidDeletes(Member.Location place) {
         return isAvoided(nodes, place.node());
     }
 
-    public boolean avoidReads(Member.Place place) {
+    public boolean avoidReads(Member.Location place) {
         return isAvoided(nodes, place.node()) || isAvoided(slow, place.node()) || isAvoided(slowDisks, place.disk());
     }
 

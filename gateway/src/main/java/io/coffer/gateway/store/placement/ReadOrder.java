@@ -26,7 +26,7 @@ public final class ReadOrder {
      * @param answers whether it is expected to answer in time
      * @param remote whether it is in another process
      */
-    public record Copy(int index, Member.Place place, boolean complete, boolean answers, boolean remote) {}
+    public record Copy(int index, Member.Location place, boolean complete, boolean answers, boolean remote) {}
 
     private record Ranked(Copy copy, int rank) {}
 
@@ -36,18 +36,18 @@ public final class ReadOrder {
      * @param turn rises with every read
      */
     public static List<Copy> of(
-            ClusterMap map, Volume volume, Predicate<Member.Place> avoided, String location, long turn) {
+            ClusterMap map, Volume volume, Predicate<Member.Location> avoided, String location, long turn) {
         int width = volume.members().size();
         if (width == 1 && volume.members().getFirst().previous() == null) {
             Member only = volume.members().getFirst();
-            return List.of(rank(map, 0, only.place(), only, avoided, "").copy());
+            return List.of(rank(map, 0, only.location(), only, avoided, "").copy());
         }
         List<Ranked> ranked = new ArrayList<>(width);
         for (int i = 0; i < width; i++) {
             int index = (int) Math.floorMod(turn + i, (long) width);
             Member member = volume.members().get(index);
-            ranked.add(rank(map, index, member.place(), member, avoided, location));
-            Member.Place previous = member.previous();
+            ranked.add(rank(map, index, member.location(), member, avoided, location));
+            Member.Location previous = member.previous();
             if (previous != null) {
                 ranked.add(rank(map, index, previous, null, avoided, location));
             }
@@ -65,9 +65,9 @@ public final class ReadOrder {
     private static Ranked rank(
             ClusterMap map,
             int index,
-            Member.Place place,
+            Member.Location place,
             @Nullable Member member,
-            Predicate<Member.Place> avoided,
+            Predicate<Member.Location> avoided,
             String location) {
         Node node = map.nodes().get(place.node());
         Disk disk = map.disks().get(place.disk());

@@ -47,7 +47,7 @@ public record UsableSpace(long total, long free) {
                 kind.scheme().width(),
                 domains.room(
                         spread.level(),
-                        spread.most(),
+                        spread.maxPerDomain(),
                         disks.stream().map(Disk::id).toList()));
         if (members < kind.scheme().writeQuorum()) {
             return NONE;
@@ -55,9 +55,12 @@ public record UsableSpace(long total, long free) {
         Collection<List<Disk>> groups = disks.stream()
                 .collect(Collectors.groupingBy(disk -> domains.domain(spread.level(), disk.id())))
                 .values();
-        long total = slotBytes(groups, spread.most(), members, Disk::totalBytes);
+        long total = slotBytes(groups, spread.maxPerDomain(), members, Disk::totalBytes);
         long free = slotBytes(
-                groups, spread.most(), members, disk -> disk.state() == Disk.State.HEALTHY ? disk.freeBytes() : 0);
+                groups,
+                spread.maxPerDomain(),
+                members,
+                disk -> disk.state() == Disk.State.HEALTHY ? disk.freeBytes() : 0);
         // As many members as a read needs hold exactly the bytes of the objects.
         return new UsableSpace(
                 total * kind.scheme().readQuorum(), free * kind.scheme().readQuorum());

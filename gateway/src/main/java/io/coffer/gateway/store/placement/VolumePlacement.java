@@ -7,7 +7,6 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Sites;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
-import io.coffer.common.placement.DiskChoice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,7 @@ public final class VolumePlacement {
      * @param wholeOnly whether every member has to take it
      */
     public record Request(
-            String policy, Predicate<Volume> refused, Predicate<Member.Place> avoided, boolean wholeOnly) {}
+            String policy, Predicate<Volume> refused, Predicate<Member.Location> avoided, boolean wholeOnly) {}
 
     /**
      * The open volumes of a policy, as far as the map says.
@@ -127,10 +126,10 @@ public final class VolumePlacement {
      *
      * @param refusing members that are known to be full, whatever the map says
      */
-    public static boolean isFullEverywhere(ClusterMap map, String policy, Predicate<Member.Place> refusing) {
+    public static boolean isFullEverywhere(ClusterMap map, String policy, Predicate<Member.Location> refusing) {
         Predicate<Member> isFull = member -> {
             Disk disk = map.disks().get(member.disk());
-            return disk != null && disk.isFull() || refusing.test(member.place());
+            return disk != null && disk.isFull() || refusing.test(member.location());
         };
         List<Volume> open = map.volumes().values().stream()
                 .filter(volume ->
@@ -144,7 +143,7 @@ public final class VolumePlacement {
     public static boolean hasLastingAbsence(ClusterMap map, Volume volume) {
         for (Member member : volume.members()) {
             Disk disk = map.disks().get(member.disk());
-            if (disk == null || disk.state() != Disk.State.HEALTHY || DiskChoice.isGone(map, member)) {
+            if (disk == null || disk.state() != Disk.State.HEALTHY || map.isGone(member.location())) {
                 return true;
             }
         }
@@ -158,10 +157,10 @@ public final class VolumePlacement {
     }
 
     /** Returns 0 if one of the other members is on a nearly full disk. */
-    private static int writableMembers(ClusterMap map, Volume volume, Predicate<Member.Place> avoided) {
+    private static int writableMembers(ClusterMap map, Volume volume, Predicate<Member.Location> avoided) {
         int writable = 0;
         for (Member member : volume.members()) {
-            if (takesWrites(map, member.place()) && !avoided.test(member.place())) {
+            if (takesWrites(map, member.location()) && !avoided.test(member.location())) {
                 writable++;
             } else if (map.isNearlyFull(member.disk())) {
                 return 0;
@@ -171,7 +170,7 @@ public final class VolumePlacement {
     }
 
     /** Whether a disk takes writes, as far as the map says. */
-    public static boolean takesWrites(ClusterMap map, Member.Place place) {
+    public static boolean takesWrites(ClusterMap map, Member.Location place) {
         Node node = map.nodes().get(place.node());
         Disk disk = map.disks().get(place.disk());
         return node != null && node.state() == Node.State.UP && disk != null && disk.state() == Disk.State.HEALTHY;

@@ -285,7 +285,7 @@ final class AdminClusterTest extends AdminFixture {
         Member two = new Member(node(2), disk(2));
         Member three = new Member(node(3), disk(3));
         Member late = three.behindSince(20_000);
-        Member moved = new Member(node(2), disk(2), 1, new Member.Place(node(4), disk(4)), false);
+        Member moved = new Member(node(2), disk(2), 1, new Member.Location(node(4), disk(4)), false);
         cluster(4, Node.State.LOST, volume(1, one, two, three), volume(2, one, two, late), volume(3, one, moved, late));
 
         JsonNode repair = ok("GET", "/v1/repair", "");

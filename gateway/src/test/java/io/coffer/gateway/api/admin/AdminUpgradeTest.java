@@ -61,7 +61,7 @@ final class AdminUpgradeTest extends AdminFixture {
 
     @Test
     void anUpgradeIsFinishedWhenEveryNodeKnowsTheVersion() {
-        cluster(node(4, Node.Role.DATASERVER, Node.State.UP), KnownVersions.UNTOLD);
+        cluster(node(4, Node.Role.DATASERVER, Node.State.UP), KnownVersions.UNREPORTED);
         JsonNode status = ok("GET", "/v1/upgrade", "");
         assertThat(status.get("version").asInt()).isEqualTo(1);
         assertThat(status.get("newest").asInt()).isEqualTo(KnownVersions.OWN.newest());
@@ -109,7 +109,7 @@ final class AdminUpgradeTest extends AdminFixture {
                 .contains("metaserver n4 is away")
                 .doesNotContain("--ignore-away");
         for (Node.State state : List.of(Node.State.UP, Node.State.DOWN)) {
-            cluster(node(4, Node.Role.DATASERVER, state), KnownVersions.UNTOLD);
+            cluster(node(4, Node.Role.DATASERVER, state), KnownVersions.UNREPORTED);
             refused(run("POST", "/v1/upgrade/finish", IGNORE_AWAY), 409, "UpgradeUnfinished");
         }
         assertThat(group.version(GroupId.SYSTEM)).isEqualTo(1);

@@ -274,7 +274,7 @@ class VerifierTest {
                 next.node(),
                 next.disk(),
                 Member.BEHIND_FROM_THE_START,
-                single.members().getFirst().place(),
+                single.members().getFirst().location(),
                 true);
         group.given().volume(new Volume(single.id(), 2, "p", single.scheme(), single.state(), List.of(behind)));
         assertThat(verify(EVERYTHING)).isEmpty();

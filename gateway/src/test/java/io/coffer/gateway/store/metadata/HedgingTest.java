@@ -57,8 +57,8 @@ class HedgingTest {
         ManualTime time = new ManualTime(0);
         MemberHealth health = new MemberHealth(time);
         NodeId node = new NodeId(new UUID(1, 1));
-        Member.Place place = new Member.Place(node, new DiskId(new UUID(2, 1)));
-        Member.Place neighbour = new Member.Place(node, new DiskId(new UUID(2, 2)));
+        Member.Location place = new Member.Location(node, new DiskId(new UUID(2, 1)));
+        Member.Location neighbour = new Member.Location(node, new DiskId(new UUID(2, 2)));
         health.failed(place, ChunkError.NOT_FOUND);
         assertThat(health.avoidReads(place) || health.avoidWrites(place)).isFalse();
         health.failed(place, ChunkError.DISK_FULL);

@@ -227,7 +227,7 @@ class CodedDataTest extends ObjectDataFixture {
         byte[] bytes = bytes(ROW);
         List<ExtentSlice> slices = write(bytes);
         fail(Fault.UNAVAILABLE, 4, 5);
-        health.slow(members.getFirst().place(), Duration.ofSeconds(10));
+        health.slow(members.getFirst().location(), Duration.ofSeconds(10));
 
         assertReads(slices, bytes);
     }

@@ -324,7 +324,7 @@ class ReadAheadTest extends ObjectDataFixture {
         given("ec-4+2", 16 * PIECE, 16 * PIECE);
         for (int index : new int[] {lost, lostToo}) {
             store.faults.put(members.get(index).disk(), Set.of(Fault.UNAVAILABLE));
-            health.slow(members.get(index).place(), Duration.ofSeconds(1));
+            health.slow(members.get(index).location(), Duration.ofSeconds(1));
         }
 
         assertDownloads(0, new Client());

@@ -338,7 +338,7 @@ class SeveralNodesTest {
         List<ExtentSlice> slices = write(bytes, () -> {});
         fault(only, 0, MemoryChunkStore.Fault.READ_HANGS);
         assertRead(slices, bytes);
-        assertThat(health.avoidReads(only.members().getFirst().place())).isTrue();
+        assertThat(health.avoidReads(only.members().getFirst().location())).isTrue();
         assertThat(buffers.inUse()).as("the late reader's own").isOne();
         store.thaw.countDown();
     }
@@ -351,7 +351,7 @@ class SeveralNodesTest {
         List<ExtentSlice> slices = write(bytes, () -> {});
         fault(only, 2, MemoryChunkStore.Fault.UNAVAILABLE);
         assertRead(slices, bytes);
-        assertThat(health.avoidReads(only.members().getLast().place())).isTrue();
+        assertThat(health.avoidReads(only.members().getLast().location())).isTrue();
     }
 
     @Test
@@ -365,7 +365,7 @@ class SeveralNodesTest {
         }
         Thread heal = Thread.ofVirtual().start(() -> {
             Awaitility.await()
-                    .until(() -> health.avoidReads(only.members().getLast().place()));
+                    .until(() -> health.avoidReads(only.members().getLast().location()));
             store.faults.clear();
         });
         assertRead(slices, bytes);
@@ -381,7 +381,7 @@ class SeveralNodesTest {
         }
         Thread heal = Thread.ofVirtual().start(() -> {
             Awaitility.await()
-                    .until(() -> health.avoidWrites(only.members().getLast().place()));
+                    .until(() -> health.avoidWrites(only.members().getLast().location()));
             store.faults.clear();
         });
         byte[] bytes = bytes(SHORT);
@@ -404,7 +404,7 @@ class SeveralNodesTest {
                     fresh.node(),
                     fresh.disk(),
                     Member.BEHIND_FROM_THE_START,
-                    only.members().get(i).place(),
+                    only.members().get(i).location(),
                     true));
         }
         group.given().volume(new Volume(only.id(), 2, "replica-3", only.scheme(), only.state(), members));

@@ -21,26 +21,26 @@ import org.junit.jupiter.api.Test;
 class ReadOrderTest {
     private final List<Node> nodes = new ArrayList<>();
     private final List<Disk> disks = new ArrayList<>();
-    private final Set<Member.Place> avoided = new HashSet<>();
+    private final Set<Member.Location> avoided = new HashSet<>();
 
     /** A node with one disk. */
-    private Member.Place place(int number, String location, Node.State state, Disk.State disk) {
+    private Member.Location place(int number, String location, Node.State state, Disk.State disk) {
         NodeId node = new NodeId(new UUID(1, number));
         DiskId id = new DiskId(new UUID(2, number));
         nodes.add(new Node(node, location, "host:" + number).withState(state));
         disks.add(new Disk(id, node, "/d", disk, 100, 100));
-        return new Member.Place(node, id);
+        return new Member.Location(node, id);
     }
 
-    private Member.Place place(int number) {
+    private Member.Location place(int number) {
         return place(number, "s/r/h" + number, Node.State.UP, Disk.State.HEALTHY);
     }
 
-    private static Member member(Member.Place place, long behindSince, Member.Place previous) {
+    private static Member member(Member.Location place, long behindSince, Member.Location previous) {
         return new Member(place.node(), place.disk(), behindSince, previous, true);
     }
 
-    private static Member member(Member.Place place) {
+    private static Member member(Member.Location place) {
         return new Member(place.node(), place.disk());
     }
 
@@ -103,7 +103,7 @@ class ReadOrderTest {
     @Test
     void whatIsAvoidedComesLateButComes() {
         Member[] members = {member(place(0)), member(place(1)), member(place(2), 500, null)};
-        avoided.add(members[0].place());
+        avoided.add(members[0].location());
         assertThat(numbers("", 0, members)).containsExactly(1, 2, 0);
     }
 

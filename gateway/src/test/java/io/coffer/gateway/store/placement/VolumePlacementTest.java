@@ -24,7 +24,7 @@ class VolumePlacementTest {
 
     private final List<Disk> disks = new ArrayList<>();
     private final List<Volume> volumes = new ArrayList<>();
-    private final Set<Member.Place> avoided = new HashSet<>();
+    private final Set<Member.Location> avoided = new HashSet<>();
     private final Set<Volume> refused = new HashSet<>();
     private boolean wholeOnly;
     private Node node = new Node(NODE, "s/r/n", "");
@@ -107,7 +107,7 @@ class VolumePlacementTest {
         disk(1, Disk.State.HEALTHY);
         Volume first = volume("p", Volume.State.OPEN, 0);
         Volume second = volume("p", Volume.State.OPEN, 1);
-        avoided.add(first.members().getFirst().place());
+        avoided.add(first.members().getFirst().location());
         assertThat(choose(0, 0)).contains(second);
         assertThat(choose(1, 0)).contains(second);
         node = node.withState(Node.State.DOWN);
@@ -121,7 +121,7 @@ class VolumePlacementTest {
         }
         Volume first = volume("p", Volume.State.OPEN, 0, 1, 2);
         Volume second = volume("p", Volume.State.OPEN, 0, 1, 3);
-        avoided.add(first.members().getLast().place());
+        avoided.add(first.members().getLast().location());
         assertThat(choose(0, 0)).contains(second);
         refused.add(second);
         assertThat(choose(0, 0)).contains(first);
@@ -136,10 +136,10 @@ class VolumePlacementTest {
             volume("p", Volume.State.OPEN, disk);
             volume("p", Volume.State.OPEN, disk);
         }
-        List<Member.Place> asked = new ArrayList<>();
+        List<Member.Location> asked = new ArrayList<>();
         var request = new VolumePlacement.Request("p", refused::contains, place -> !asked.add(place), false);
         Volume chosen = new VolumePlacement(map()).choose(request, 7, 0).orElseThrow();
-        assertThat(asked).containsExactly(chosen.members().getFirst().place());
+        assertThat(asked).containsExactly(chosen.members().getFirst().location());
     }
 
     @Test
@@ -175,7 +175,7 @@ class VolumePlacementTest {
         assertThat(VolumePlacement.isFull(map(), "p")).isTrue();
         report(2, Disk.State.HEALTHY, 1);
         assertThat(choose(0, 0)).contains(volume);
-        avoided.add(volume.members().getLast().place());
+        avoided.add(volume.members().getLast().location());
         assertThat(choose(0, 0)).isEmpty();
         report(2, Disk.State.FAILED, 0);
         assertThat(choose(0, 0)).contains(volume);

@@ -74,10 +74,11 @@ final class AdoptionRules {
         if (!disk.path().isEmpty()) {
             NodeRules.put(tx, Disk.placeholder(disk.node(), disk.path()));
         }
-        Member.Place place = new Member.Place(node, disk.id());
+        Member.Location location = new Member.Location(node, disk.id());
         for (Volume volume : tx.all(ClusterRows.VOLUMES, Keys.letter('v'))) {
-            List<Member> members =
-                    volume.members().stream().map(member -> member.with(place)).toList();
+            List<Member> members = volume.members().stream()
+                    .map(member -> member.with(location))
+                    .toList();
             if (!members.equals(volume.members())) {
                 // The new epoch fences writers that still reach a copy of the disk at the former node.
                 VolumeRules.put(tx, VolumeRules.with(volume, volume.id(), volume.epoch() + 1, members));

@@ -94,7 +94,7 @@ public final class NodeRules {
 
     static Reply removeNode(Transaction tx, Stamp stamp, RemoveNode c) throws RefusedException {
         require(tx, c.node());
-        requireUnused(tx, place -> place.node().equals(c.node()));
+        requireUnused(tx, location -> location.node().equals(c.node()));
         for (MetadataGroup group : tx.all(ClusterRows.GROUPS, Keys.letter('g'))) {
             if (group.members().contains(c.node())) {
                 throw new RefusedException(
@@ -162,7 +162,7 @@ public final class NodeRules {
 
     static Reply removeDisk(Transaction tx, RemoveDisk c) throws RefusedException {
         requireDisk(tx, c.disk());
-        requireUnused(tx, place -> place.disk().equals(c.disk()));
+        requireUnused(tx, location -> location.disk().equals(c.disk()));
         removeDisk(tx, c.disk());
         return Reply.DONE;
     }
@@ -173,10 +173,10 @@ public final class NodeRules {
     }
 
     /** What was replaced is used, too, until the member in its place has everything. */
-    private static void requireUnused(Transaction tx, Predicate<Member.Place> removed) throws RefusedException {
+    private static void requireUnused(Transaction tx, Predicate<Member.Location> removed) throws RefusedException {
         for (Volume volume : tx.all(ClusterRows.VOLUMES, Keys.letter('v'))) {
             for (Member member : volume.members()) {
-                if (removed.test(member.place()) || member.previous() != null && removed.test(member.previous())) {
+                if (removed.test(member.location()) || member.previous() != null && removed.test(member.previous())) {
                     throw new RefusedException(
                             Refusal.NODE_IN_USE, "volume " + volume.id().value());
                 }

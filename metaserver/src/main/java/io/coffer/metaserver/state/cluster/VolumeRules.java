@@ -121,12 +121,12 @@ public final class VolumeRules {
      */
     private static Member successor(Member before, Member after) {
         boolean isFilled = before.previous() == null;
-        Member.Place previous = isFilled ? before.place() : before.previous();
+        Member.Location previous = isFilled ? before.location() : before.previous();
         return new Member(
                 after.node(),
                 after.disk(),
                 Member.BEHIND_FROM_THE_START,
-                after.place().equals(previous) ? null : previous,
+                after.location().equals(previous) ? null : previous,
                 isFilled && !before.isBehindFromTheStart());
     }
 

@@ -321,7 +321,7 @@ class ClusterMapRulesTest {
         assertThat(refusal(new MemberCaughtUp(FIRST, 0, 1, marks(0), 0)))
                 .as("compared under the old epoch")
                 .isEqualTo(Refusal.STALE_EPOCH);
-        assertThat(updated.members().getFirst().previous()).isEqualTo(new Member.Place(node(1).id(), disk(1).id()));
+        assertThat(updated.members().getFirst().previous()).isEqualTo(new Member.Location(node(1).id(), disk(1).id()));
         assertThat(updated.members().getFirst().previousComplete()).isTrue();
         assertThat(refusal(new NodeCommand.RemoveDisk(disk(1).id())))
                 .as("its chunks may be needed")
@@ -386,7 +386,7 @@ class ClusterMapRulesTest {
         group.tell(new RegisterDisk(disk(5, 4), 1));
         group.tell(new VolumeCommand.UpdateVolume(volume(1, 4, 2, 3), 1));
         group.tell(new VolumeCommand.UpdateVolume(volume(1, 5, 2, 3), 2));
-        assertThat(first().members().getFirst().previous()).isEqualTo(new Member.Place(node(1).id(), disk(1).id()));
+        assertThat(first().members().getFirst().previous()).isEqualTo(new Member.Location(node(1).id(), disk(1).id()));
         assertThat(first().members().getFirst().previousComplete())
                 .as("what disk 4 got is on neither")
                 .isFalse();
@@ -535,6 +535,6 @@ class ClusterMapRulesTest {
         group.tell(new NodeCommand.ReassignDisk(disk(1).id(), node(2).id()));
         Volume volume = map().volumes().get(FIRST);
         assertThat(volume.epoch()).isEqualTo(3);
-        assertThat(volume.members().getFirst().previous()).isEqualTo(new Member.Place(node(2).id(), disk(1).id()));
+        assertThat(volume.members().getFirst().previous()).isEqualTo(new Member.Location(node(2).id(), disk(1).id()));
     }
 }

@@ -57,7 +57,7 @@ public enum Redundancy {
         if (status.atRisk() > 0) {
             return AT_RISK;
         }
-        return status.isWhole() && repair.get().state() == RepairOutlook.State.DONE ? WHOLE : DEGRADED;
+        return status.isHealthy() && repair.get().state() == RepairOutlook.State.DONE ? WHOLE : DEGRADED;
     }
 
     private static Redundancy ofGroup(ClusterMap map, MetadataGroup group, long wanted) {

@@ -84,7 +84,7 @@ record RepairJson(
             @Meaning("Since then; -1 where it is empty.") long behindSeconds) {
         static UnsettledSlot of(ClusterMap map, UnsettledMember unsettled, long nowMillis) {
             Member member = unsettled.member();
-            Member.Place previous = member.previous();
+            Member.Location previous = member.previous();
             boolean dated = !member.isCurrent() && !member.isBehindFromTheStart();
             return new UnsettledSlot(
                     Long.toString(unsettled.volume().value()),

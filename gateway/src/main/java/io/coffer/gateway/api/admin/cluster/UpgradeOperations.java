@@ -152,7 +152,7 @@ final class UpgradeOperations {
             obstacles.add("metadata group " + silent.value() + " doesn't answer");
         }
         RepairStatus volumes = RepairStatus.of(map);
-        if (!volumes.isWhole()) {
+        if (!volumes.isHealthy()) {
             obstacles.add("%d of %d volumes lack copies: wait until they are repaired"
                     .formatted(volumes.volumes() - volumes.healthy(), volumes.volumes()));
         }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * @param budget what may be read, by all of them together
  * @param copyThreads that wait for disks and other nodes
  */
-record RepairParts(
+record RepairContext(
         NodeId node,
         OwnChunks own,
         ChunkStores stores,

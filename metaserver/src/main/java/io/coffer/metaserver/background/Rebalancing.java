@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * Finds a better disk for one member of a volume that was made when the cluster was smaller, or whose nodes were relocated. A move either takes a
  * member out of a site where it must not be or of a domain that has more than the rule allows, or keeps the rule and leaves the volume less crowded. So the moves come to an end.
  */
-final class Respreading {
+final class Rebalancing {
     private final DiskChoice choice;
     private final DiskRoom room;
     private final Map<VolumeKind, Long> leastCrowding = new HashMap<>();
@@ -30,7 +30,7 @@ final class Respreading {
     /** A slot and its better disk. */
     record Swap(int index, Disk disk) {}
 
-    Respreading(DiskChoice choice, DiskRoom room) {
+    Rebalancing(DiskChoice choice, DiskRoom room) {
         this.room = room;
         this.choice = choice;
     }
@@ -40,7 +40,7 @@ final class Respreading {
         VolumeKind kind = VolumeKind.of(volume);
         Spread spread = choice.spread(kind);
         List<DiskId> disks = volume.members().stream().map(Member::disk).toList();
-        if (spread.isKeptBy(disks)
+        if (spread.isSatisfiedBy(disks)
                 && crowding(spread, disks) <= leastCrowding.computeIfAbsent(kind, this::leastCrowding)) {
             return Optional.empty();
         }

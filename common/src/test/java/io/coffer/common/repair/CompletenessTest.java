@@ -1,4 +1,4 @@
-package io.coffer.dataserver.repair;
+package io.coffer.common.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,7 +37,7 @@ final class CompletenessTest {
         Volume volume = volume();
         Set<ChunkSource> seen = IntStream.of(compared)
                 .mapToObj(index ->
-                        new ChunkSource(index, volume.members().get(index).place()))
+                        new ChunkSource(index, volume.members().get(index).location()))
                 .collect(Collectors.toSet());
         return Completeness.isProven(volume, 0, new Completeness.Findings(seen, abandoned, missed, gaps));
     }
@@ -62,11 +62,48 @@ final class CompletenessTest {
 
     @Test
     void theLastCopyHasAllThatIsLeftOnceBothOthersAreAbandoned() {
-        abandoned.add(new ChunkSource(1, members.get(1).place()));
+        abandoned.add(new ChunkSource(1, members.get(1).location()));
         assertThat(isProven(false, false)).isFalse();
 
-        abandoned.add(new ChunkSource(2, members.get(2).place()));
+        abandoned.add(new ChunkSource(2, members.get(2).location()));
         assertThat(isProven(false, false)).isTrue();
+    }
+
+    @Test
+    void aProofReliesOnAbandonedDisksOnlyIfItFailsWithoutThem() {
+        ChunkSource second = new ChunkSource(1, members.get(1).location());
+        ChunkSource third = new ChunkSource(2, members.get(2).location());
+        assertThat(reliesOnAbandonedDisks(Set.of(), Set.of(second, third))).isTrue();
+        assertThat(reliesOnAbandonedDisks(Set.of(second), Set.of(third)))
+                .as("two slots cover every quorum")
+                .isFalse();
+        assertThat(reliesOnAbandonedDisks(Set.of(), Set.of(third)))
+                .as("there is no proof")
+                .isFalse();
+    }
+
+    private boolean reliesOnAbandonedDisks(Set<ChunkSource> compared, Set<ChunkSource> lost) {
+        return Completeness.reliesOnAbandonedDisks(
+                volume(), 0, new Completeness.Findings(compared, lost, false, false));
+    }
+
+    @Test
+    void aMovingSlotCountsOnlyWithBothDisksAndWithoutALoss() {
+        Member.Location previous = new Member.Location(new NodeId(new UUID(1, 9)), new DiskId(new UUID(2, 9)));
+        Member target = members.get(1);
+        Member moving = new Member(target.node(), target.disk(), Member.BEHIND_FROM_THE_START, previous, true);
+        members.set(1, moving);
+        assertThat(coversEveryQuorumWith(moving.location(), previous)).isTrue();
+        assertThat(coversEveryQuorumWith(moving.location())).isFalse();
+        assertThat(coversEveryQuorumWith(previous)).isFalse();
+
+        members.set(1, moving.withPreviousIncomplete());
+        assertThat(coversEveryQuorumWith(moving.location(), previous)).isFalse();
+    }
+
+    private boolean coversEveryQuorumWith(Member.Location... others) {
+        return Completeness.coversEveryQuorum(
+                volume(), source -> source.index() == 0 || List.of(others).contains(source.location()));
     }
 
     @Test
