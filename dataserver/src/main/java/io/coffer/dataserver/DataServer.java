@@ -314,7 +314,12 @@ public final class DataServer implements AutoCloseable {
         return store.disks();
     }
 
-    /** The configured disks that aren't. */
+    /** The disks for a heartbeat: none before the registration, because an earlier report would hide how long a disk was away. */
+    public List<DiskStatus> registeredDisks() {
+        return store.refusesChanges() ? List.of() : store.disks();
+    }
+
+    /** The configured disks that are not open. */
     public List<Unavailable> unavailable() {
         return List.copyOf(unavailable);
     }

@@ -124,6 +124,21 @@ final class DataServerTest {
         assertThat(server.chunks().delete(chunk)).isFalse();
     }
 
+    @Test
+    void heartbeatsNameNoDiskBeforeTheRegistration() {
+        server = DataServer.openOwn(
+                List.of(DiskConfig.of("a")),
+                CLUSTER,
+                NODE,
+                OPTIONS,
+                new DataServer.Surroundings(_ -> new CrashableFileSystem(), time, time, random, (_, _) -> {}));
+
+        assertThat(server.disks()).hasSize(1);
+        assertThat(server.registeredDisks()).isEmpty();
+        server.chunks().refuseChanges(false);
+        assertThat(server.registeredDisks()).extracting(DiskStatus::path).containsExactly("a");
+    }
+
     private Volume volume() {
         List<Member> members = server.disks().stream()
                 .map(disk -> new Member(NODE, disk.disk()))

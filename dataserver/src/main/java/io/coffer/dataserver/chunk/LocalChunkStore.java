@@ -264,6 +264,10 @@ public final class LocalChunkStore implements OwnChunks {
         refusesChanges = refuse;
     }
 
+    public boolean refusesChanges() {
+        return refusesChanges;
+    }
+
     @Override
     public void learnEpoch(VolumeId volume, long epoch) {
         epochs.merge(volume, epoch, Math::max);

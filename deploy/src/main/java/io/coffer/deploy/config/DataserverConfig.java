@@ -29,8 +29,8 @@ public record DataserverConfig(
                 List.of("disk"),
                 new Listen(new HostPort("127.0.0.1", 9200), ""),
                 new ServerConfig.Admin(new HostPort("127.0.0.1", 9202)),
-                Duration.ofDays(14),
-                Duration.ofDays(7),
+                ServerConfig.Storage.DEFAULT.scrubPeriod(),
+                ServerConfig.Storage.DEFAULT.crossCheckPeriod(),
                 new Repair(),
                 new ServerConfig.Tracing());
     }

@@ -43,7 +43,7 @@ public record GatewayConfig(
                 new ServerConfig.Admin(),
                 new ServerConfig.Tls(),
                 true,
-                DataSize.parse("8 KiB"),
+                ServerConfig.Storage.DEFAULT.inlineLimit(),
                 new ServerConfig.Metadata(),
                 new ServerConfig.Memory(),
                 new CacheConfig(),
@@ -58,9 +58,25 @@ public record GatewayConfig(
 
     public GatewayConfig {
         HostNames.of(Switches.of(switches), s3.domains());
-        if (inlineLimit.compareTo(ServerConfig.Storage.MAX_INLINE_LIMIT) > 0) {
-            throw new IllegalArgumentException("inline-limit must be at most " + ServerConfig.Storage.MAX_INLINE_LIMIT);
-        }
+        ServerConfig.Storage.checkInlineLimit(inlineLimit);
+    }
+
+    public GatewaySettings gateway() {
+        return new GatewaySettings(
+                node.name(),
+                node.location(),
+                s3,
+                admin,
+                tls,
+                inlineLimit,
+                metadata,
+                memory,
+                cache,
+                encryption,
+                audit,
+                outbound,
+                switches,
+                federation);
     }
 
     /**

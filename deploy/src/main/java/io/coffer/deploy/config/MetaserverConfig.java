@@ -4,6 +4,7 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.config.KeysOf;
 import io.coffer.common.unit.DataSize;
+import io.coffer.gateway.access.federation.FederationSettings;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.SwitchKeys;
 import io.coffer.metaserver.background.BackupRetention;
@@ -48,7 +49,7 @@ public record MetaserverConfig(
                 new Founding(),
                 new Liveness(),
                 new Memory(),
-                new ServerConfig.Storage().scrubPeriod(),
+                ServerConfig.Storage.DEFAULT.scrubPeriod(),
                 new ServerConfig.Tracing(),
                 new ServerConfig.Lifecycle(),
                 new BackupRetention(),
@@ -56,6 +57,25 @@ public record MetaserverConfig(
                 new AuditConfig(),
                 new OutboundConfig(),
                 Layer.EMPTY);
+    }
+
+    /** A metaserver runs a gateway for the admin API only, which needs few buffers. */
+    public GatewaySettings gateway() {
+        return new GatewaySettings(
+                node.name(),
+                node.location(),
+                new ServerConfig.S3(),
+                admin,
+                new ServerConfig.Tls(),
+                DataSize.ofBytes(0),
+                new ServerConfig.Metadata(),
+                new ServerConfig.Memory(DataSize.parse("4 MiB")),
+                new CacheConfig(),
+                new ServerConfig.Encryption(),
+                audit,
+                outbound,
+                switches,
+                new FederationSettings());
     }
 
     /** The hosts at which others reach it, which its certificate names. */

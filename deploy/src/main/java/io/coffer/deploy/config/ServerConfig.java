@@ -77,6 +77,24 @@ public record ServerConfig(
         }
     }
 
+    public GatewaySettings gateway() {
+        return new GatewaySettings(
+                "server",
+                "",
+                s3,
+                admin,
+                tls,
+                storage.inlineLimit(),
+                metadata,
+                memory,
+                cache,
+                encryption,
+                audit,
+                outbound,
+                switches,
+                federation);
+    }
+
     public ServerConfig withDirectories(List<String> given) {
         return new ServerConfig(
                 given,
@@ -260,19 +278,26 @@ public record ServerConfig(
      * @param crossCheckPeriod the period in which the chunk lists of each volume's members are compared once
      */
     public record Storage(String protection, DataSize inlineLimit, Duration scrubPeriod, Duration crossCheckPeriod) {
-        public static final DataSize MAX_INLINE_LIMIT = DataSize.parse("128 KiB");
+        private static final DataSize MAX_INLINE_LIMIT = DataSize.parse("128 KiB");
+
+        /** The processes of a cluster have the last three settings at their top level, and take their defaults from here. */
+        static final Storage DEFAULT = new Storage();
 
         public Storage() {
             this("", DataSize.parse("8 KiB"), Duration.ofDays(14), Duration.ofDays(7));
         }
 
         public Storage {
-            if (inlineLimit.compareTo(MAX_INLINE_LIMIT) > 0) {
-                throw new IllegalArgumentException("inline-limit must be at most " + MAX_INLINE_LIMIT);
-            }
+            checkInlineLimit(inlineLimit);
             protection = protection.isBlank()
                     ? ""
                     : ProtectionScheme.parse(protection).toString();
+        }
+
+        static void checkInlineLimit(DataSize limit) {
+            if (limit.compareTo(MAX_INLINE_LIMIT) > 0) {
+                throw new IllegalArgumentException("inline-limit must be at most " + MAX_INLINE_LIMIT);
+            }
         }
     }
 

@@ -21,7 +21,7 @@ final class ClusterVersion {
     private ClusterVersion() {}
 
     static void requireKnown(MetadataClient metadata) throws StartException, InterruptedException {
-        ClusterIdReply cluster = Waiting.until("can't read the cluster's version: no metaserver answers", () -> {
+        ClusterIdReply cluster = StartupRetry.until("can't read the cluster's version: no metaserver answers", () -> {
             try {
                 return Optional.of(metadata.query(GroupId.SYSTEM, new ClusterQuery.GetClusterId())
                         .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));

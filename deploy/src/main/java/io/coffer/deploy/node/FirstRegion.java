@@ -18,7 +18,7 @@ final class FirstRegion {
     private FirstRegion() {}
 
     static void check(String region, MetadataClient metadata) throws StartException, InterruptedException {
-        if (!RegionName.isOne(region) && !Waiting.until("no metaserver answers", () -> hasBuckets(metadata))) {
+        if (!RegionName.isOne(region) && !StartupRetry.until("no metaserver answers", () -> hasBuckets(metadata))) {
             RegionName.require(region);
         }
     }

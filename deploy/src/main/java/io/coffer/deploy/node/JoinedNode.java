@@ -1,10 +1,15 @@
 package io.coffer.deploy.node;
 
+import io.coffer.common.chunk.ChunkStore;
+import io.coffer.common.chunk.ChunkStores;
+import io.coffer.common.chunk.remote.ChunkClientOptions;
+import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.remote.Connector;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.CertificateRenewal;
@@ -20,7 +25,11 @@ import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.NodeConfig;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
+import io.coffer.deploy.role.CloseStack;
+import io.coffer.deploy.role.GatewayRole;
+import io.coffer.deploy.role.RoleContext;
 import io.coffer.gateway.core.http.EventLoops;
+import io.coffer.gateway.store.kms.RootKeys;
 import io.grpc.Grpc;
 import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
@@ -30,6 +39,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A process' place in its cluster: its directory, which it holds under a lock, who it is, and the certificate that proves it, renewed as
@@ -220,6 +230,33 @@ public final class JoinedNode implements AutoCloseable {
         return address -> NettyChannelBuilder.forTarget(address, tls.channel(Node.Role.METASERVER))
                 .eventLoopGroup(loops.group())
                 .channelType(loops.client());
+    }
+
+    /** Creates the context of this node's roles. */
+    RoleContext context(MetadataClient metadata, WallClock clusterTime, SecureRandom random, CloseStack resources) {
+        return RoleContext.open(identity().cluster(), identity().node(), metadata, clusterTime, random, resources);
+    }
+
+    /** @param local the chunks of this process, if it has any, which are called directly */
+    RemoteChunkStores chunkStores(Supplier<ClusterMap> map, @Nullable ChunkStore local, ChunkClientOptions options) {
+        return new RemoteChunkStores(
+                map,
+                new RemoteChunkStores.Caller(identity().cluster(), identity().node(), local, tls.chunkClient()),
+                options);
+    }
+
+    /** The dependencies of a gateway on this node. */
+    GatewayRole.Parts gatewayParts(
+            ChunkStores stores, Supplier<ClusterMap> map, String defaultPolicy, RootKeys rootKeys)
+            throws StartException {
+        return new GatewayRole.Parts(
+                stores,
+                map,
+                defaultPolicy,
+                clusterKey(),
+                rootKeys,
+                directory,
+                () -> Optional.of(identity().authority()));
     }
 
     /** The metaservers to begin with. */

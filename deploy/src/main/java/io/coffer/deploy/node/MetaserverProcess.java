@@ -8,7 +8,6 @@ import io.coffer.common.config.HostPort;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -23,26 +22,20 @@ import io.coffer.common.rpc.Removal;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
-import io.coffer.common.unit.DataSize;
 import io.coffer.deploy.backup.BackupSource;
-import io.coffer.deploy.backup.BackupWorker;
-import io.coffer.deploy.config.CacheConfig;
 import io.coffer.deploy.config.MetaserverConfig;
-import io.coffer.deploy.config.ProgramVersion;
 import io.coffer.deploy.config.RootCredentials;
-import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.config.StartException;
-import io.coffer.deploy.observe.Metrics;
 import io.coffer.deploy.observe.TraceSender;
-import io.coffer.deploy.role.AuditStart;
+import io.coffer.deploy.role.CloseStack;
 import io.coffer.deploy.role.DefaultPolicy;
 import io.coffer.deploy.role.Endpoints;
-import io.coffer.deploy.role.MetadataReadiness;
-import io.coffer.deploy.role.Opened;
+import io.coffer.deploy.role.GatewayRole;
+import io.coffer.deploy.role.MetaserverRole;
+import io.coffer.deploy.role.RoleContext;
 import io.coffer.gateway.Gateway;
-import io.coffer.gateway.access.federation.Sources;
-import io.coffer.gateway.core.audit.AuditTrail;
 import io.coffer.gateway.core.http.HttpServer;
+import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.metaserver.ClusterConfig;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.MetaServerConfig;
@@ -50,7 +43,6 @@ import io.coffer.metaserver.MetaServerIdentity;
 import io.coffer.metaserver.admission.AuthorityDocument;
 import io.coffer.metaserver.admission.FirstMetaserver;
 import io.coffer.metaserver.admission.NodeAdmission;
-import io.coffer.metaserver.background.Background;
 import io.coffer.metaserver.background.ClusterBackground;
 import io.coffer.metaserver.command.BatchLimits;
 import io.coffer.metaserver.consensus.GroupSpec;
@@ -70,16 +62,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code coffer metaserver}: metadata in Raft groups, the cluster's admin interface, and the door through which nodes join. */
+/** The process {@code coffer metaserver}, which founds or joins a cluster, runs the metaserver role, serves the admin API and admits new nodes. */
 public final class MetaserverProcess implements RoleProcess {
     private static final Logger LOG = LoggerFactory.getLogger(MetaserverProcess.class);
     static final String META = "meta";
-    private static final long ADMIN_BUFFER_BYTES = 4L << 20;
 
-    private final Opened opened = new Opened();
+    private final CloseStack resources = new CloseStack();
     private final MetaserverConfig config;
     private final String reachedAt;
 
@@ -94,10 +86,10 @@ public final class MetaserverProcess implements RoleProcess {
         String raft = config.raft().reachedAt().toString();
         boolean started = false;
         try {
-            opened.add(TraceSender.start(
+            resources.add(TraceSender.start(
                     config.tracing(), "coffer-metaserver", config.node().name()));
-            JoinedNode node = opened.add(enter(config.hosts(), surroundings.clock(), random));
-            MetaServer meta = opened.add(open(node, raft, random));
+            JoinedNode node = resources.add(enter(config.hosts(), surroundings.clock(), random));
+            MetaServer meta = resources.add(open(node, raft, random));
             ConfiguredToken.checkCluster(
                     config.node(), node.identity(), meta.storedMap().orElse(ClusterMap.EMPTY));
             checkRaftAddress(meta, node.identity().node(), raft);
@@ -114,70 +106,33 @@ public final class MetaserverProcess implements RoleProcess {
                     random);
             node.follow(meta.watch()::current);
 
-            RemoteChunkStores stores = opened.add(new RemoteChunkStores(
-                    meta.watch()::current,
-                    new RemoteChunkStores.Caller(
-                            node.identity().cluster(),
-                            node.identity().node(),
-                            null,
-                            node.tls().chunkClient()),
-                    ChunkClientOptions.DEFAULT));
+            Supplier<ClusterMap> map = meta.watch()::current;
+            RemoteChunkStores stores = resources.add(node.chunkStores(map, null, ChunkClientOptions.DEFAULT));
             MetadataClient metadata = meta.client();
             DefaultPolicy policies = new DefaultPolicy(metadata);
             if (config.initialize()) {
                 found(node, policies, metadata, random);
             }
-            String policy = Waiting.until("the metadata groups have no leader", policies::read);
-            ProgramVersion.logUnfinishedUpgrade(metadata);
-            Metrics metrics = opened.add(new Metrics());
-            metrics.observe(meta);
-            metrics.observe(meta, meta.watch()::current);
-            metrics.observeMap(meta.watch()::current);
-            metrics.observeCluster(meta.watch()::current);
-            AuditTrail audit = opened.add(AuditStart.of(
-                    config.audit(), config.outbound(), config.node().name(), node.directory(), meta.clock()));
-            metrics.observe(audit);
-            Gateway gateway = NodeGateway.of(
-                    new NodeGateway.Settings(
-                            new ServerConfig.S3(),
-                            DataSize.ofBytes(0),
-                            new ServerConfig.Encryption(),
-                            config.switches(),
-                            new ServerConfig.Metadata(),
-                            policy,
-                            config.node().location(),
-                            new CacheConfig()),
-                    new NodeGateway.Parts(
-                            node,
-                            metadata,
-                            meta.watch()::current,
-                            stores,
-                            BufferPool.ofTotalBytes(BufferPool.DEFAULT_BUFFER_BYTES, ADMIN_BUFFER_BYTES),
-                            metrics,
-                            audit,
-                            config.outbound().guards(),
-                            Sources.NONE,
-                            () -> MetadataReadiness.notReady(meta),
-                            meta.clock(),
-                            random));
-            opened.add(gateway.identities().start());
-            this.made = rootKey(node, gateway, metadata, surroundings.environment(), random);
-            meta.startBackground(
+            String policy = StartupRetry.until("the metadata groups have no leader", policies::read);
+            RoleContext context = node.context(metadata, meta.clock(), random, resources);
+            context.metrics().observe(meta, map);
+            context.metrics().observeMap(map);
+            GatewayRole gateway = new GatewayRole(
+                    context,
+                    config.gateway(),
+                    node.gatewayParts(stores, map, policy, RootKeys.NONE),
+                    new GatewayRole.Health(() -> MetaserverRole.notReady(meta), () -> true));
+            this.made = rootKey(node, gateway.gateway(), metadata, surroundings.environment(), random);
+            MetaserverRole role = new MetaserverRole(context, meta, map);
+            role.startJobs(
                     stores,
-                    meta.clock(),
-                    Ticker.SYSTEM,
-                    random,
-                    () -> List.of(policy),
-                    Background.Pace.DEFAULT,
-                    config.lifecycle().pace(),
-                    config.backup());
-            meta.scrubber().start(config.scrubPeriod());
-            metrics.observe(opened.add(BackupWorker.start(
-                    backupSource(node, meta, key), gateway.backups(), meta.watch()::current, meta.clock())));
-            ServerConfig.S3 bounds = new ServerConfig.S3();
-            this.admin = opened.add(Endpoints.listen(
-                    config.admin().address(), Optional.empty(), bounds.maxConnections(), gateway.admin()));
-            metrics.observe("admin", admin);
+                    new MetaserverRole.Settings(policy, config.lifecycle(), config.backup(), config.scrubPeriod()));
+            // The authority is in the system group and a restored metaserver gets a new identity, so the key suffices.
+            role.startBackups(
+                    gateway,
+                    List.of(config.node().directory()),
+                    () -> new TreeMap<>(Map.of(BackupSource.CLUSTER_KEY, key.bytes())));
+            this.admin = gateway.serveAdminOnly();
             started = true;
         } finally {
             if (!started) {
@@ -202,17 +157,6 @@ public final class MetaserverProcess implements RoleProcess {
             }
             return foundation(keys, clock, random).found(hosts).identity();
         });
-    }
-
-    /** The authority is in the system group, and a restored metaserver gets an identity of its own, so the cluster's key is all that a backup needs. */
-    private BackupSource backupSource(JoinedNode node, MetaServer meta, ClusterKey key) {
-        return new BackupSource(
-                meta,
-                new MetaServerIdentity(
-                        node.identity().cluster(), node.identity().node()),
-                ProgramVersion.text(),
-                List.of(config.node().directory()),
-                () -> new TreeMap<>(Map.of(BackupSource.CLUSTER_KEY, key.bytes())));
     }
 
     /**
@@ -281,7 +225,7 @@ public final class MetaserverProcess implements RoleProcess {
     private void found(JoinedNode node, DefaultPolicy policies, MetadataClient metadata, SecureRandom random)
             throws StartException, InterruptedException {
         FirstMetaserver foundation = foundation(node.keys(), node.clock(), random);
-        Waiting.until("the system group has no leader", () -> {
+        StartupRetry.until("the system group has no leader", () -> {
             try {
                 foundation.handOver(metadata, node.clusterKey());
                 return policies.decide(
@@ -369,7 +313,7 @@ public final class MetaserverProcess implements RoleProcess {
                 defaults.membership());
     }
 
-    /** Callers without a certificate reach the door to joining, nothing else. */
+    /** Callers without a certificate can reach only the join service. */
     private ServerBuilder<?> server(JoinedNode node) {
         ServerBuilder<?> builder = NettyServerBuilder.forAddress(
                 new InetSocketAddress(
@@ -391,6 +335,6 @@ public final class MetaserverProcess implements RoleProcess {
 
     @Override
     public void close() {
-        opened.close();
+        resources.close();
     }
 }

@@ -36,7 +36,7 @@ final class Registration {
 
     /** @throws StartException if the cluster doesn't take it, or no metaserver answers */
     void register(Node node) throws StartException, InterruptedException {
-        Waiting.until("can't register: no metaserver answers", () -> {
+        StartupRetry.until("can't register: no metaserver answers", () -> {
             try {
                 metadata.submit(
                                 GroupId.SYSTEM,

@@ -36,7 +36,7 @@ final class RootKey {
 
     /** Whether the root account has a pair that works. */
     static boolean exists(MetadataClient metadata, ClusterKey key) throws StartException, InterruptedException {
-        return Waiting.until("the root account's key can't be read: no metaserver answers", () -> {
+        return StartupRetry.until("the root account's key can't be read: no metaserver answers", () -> {
             try {
                 return Optional.of(KeyChecks.currentRoot(metadata, key).isPresent());
             } catch (IOException e) {
@@ -47,7 +47,7 @@ final class RootKey {
 
     static void ensure(Gateway gateway, MetadataClient metadata, RootCredentials pair)
             throws StartException, InterruptedException {
-        Waiting.until("the root account's key can't be stored: no metaserver answers", () -> {
+        StartupRetry.until("the root account's key can't be stored: no metaserver answers", () -> {
             try {
                 Optional<Account> root = metadata
                         .query(GroupId.SYSTEM, new AccountQuery.ListAccounts())

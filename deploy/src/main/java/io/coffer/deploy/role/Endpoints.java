@@ -16,16 +16,29 @@ import java.util.Optional;
 public final class Endpoints {
     private Endpoints() {}
 
-    /** Opens an admin endpoint with threads of its own, with TLS if there is a certificate. */
-    public static HttpServer listen(
-            HostPort address, Optional<? extends TlsSource> tls, int maxConnections, ExchangeHandler handler)
+    /** Opens an admin endpoint with its own threads. It serves HTTPS if there is a certificate. */
+    public static HttpServer listenAdmin(
+            RoleContext context,
+            HostPort address,
+            Optional<? extends TlsSource> tls,
+            int maxConnections,
+            ExchangeHandler handler)
             throws IOException {
-        return new HttpServer(
-                new HttpServer.Settings(
-                        "admin", address.resolve(), tls, HttpLimits.DEFAULT.withMaxConnections(maxConnections)),
-                handler,
-                HttpErrorRenderer.PLAIN_TEXT,
-                InstantSource.system());
+        return register(
+                context,
+                "admin",
+                new HttpServer(
+                        new HttpServer.Settings(
+                                "admin", address.resolve(), tls, HttpLimits.DEFAULT.withMaxConnections(maxConnections)),
+                        handler,
+                        HttpErrorRenderer.PLAIN_TEXT,
+                        InstantSource.system()));
+    }
+
+    /** Has the process close the server and export its metrics. */
+    static HttpServer register(RoleContext context, String name, HttpServer server) {
+        context.metrics().observe(name, context.resources().add(server));
+        return server;
     }
 
     /** Where a client on this host reaches a server's first port. */

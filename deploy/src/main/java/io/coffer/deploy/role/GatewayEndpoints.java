@@ -5,7 +5,6 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.deploy.config.ProxyRanges;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.config.StartException;
-import io.coffer.deploy.observe.Metrics;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.core.http.EventLoops;
 import io.coffer.gateway.core.http.ExchangeHandler;
@@ -23,7 +22,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -36,40 +34,38 @@ public final class GatewayEndpoints {
     private final Optional<HttpServer> sites;
 
     /** An address as it is configured. */
-    private record Wanted(String key, HostPort address, boolean secure) {}
+    private record Listener(String key, HostPort address, boolean secure) {}
 
     /**
-     * What the endpoints stand on.
+     * The dependencies of the endpoints.
      *
-     * @param keys where a self-made certificate is kept
-     * @param loops the threads of S3 and of sites
-     * @param opened is told each server, and closes it in the end
+     * @param keys the directory for a self-signed certificate
+     * @param loops the threads of the S3 and site endpoints
      */
-    public record Parts(
-            Gateway gateway, FileSystem keys, EventLoops loops, Metrics metrics, Consumer<HttpServer> opened) {}
+    record Parts(Gateway gateway, FileSystem keys, EventLoops loops, RoleContext context) {}
 
-    public GatewayEndpoints(ServerConfig.S3 config, ServerConfig.Admin adminConfig, ServerConfig.Tls tls, Parts parts)
+    GatewayEndpoints(ServerConfig.S3 config, ServerConfig.Admin adminConfig, ServerConfig.Tls tls, Parts parts)
             throws IOException, StartException {
         Gateway gateway = parts.gateway();
-        List<Wanted> ofS3 = ofS3(config, tls);
-        List<Wanted> ofSites = ofSites(config);
+        List<Listener> ofS3 = ofS3(config, tls);
+        List<Listener> ofSites = ofSites(config);
         Certificates files = new Certificates(
                 tls,
                 parts.keys(),
                 Stream.concat(ofS3.stream(), ofSites.stream())
-                        .map(wanted -> wanted.address.host())
+                        .map(listener -> listener.address.host())
                         .toList(),
                 gateway.hostNames().forCertificates());
         if (hasHttps(config, tls)) {
             Certificates.requireReadable(tls);
             files.warnOfMissingNames();
         }
-        this.admin = Endpoints.listen(
+        this.admin = Endpoints.listenAdmin(
+                parts.context(),
                 adminConfig.address(),
                 tls.enabled() ? Optional.of(files) : Optional.empty(),
                 config.maxConnections(),
                 gateway.admin());
-        opened("admin", admin, parts);
         this.s3 = listen(
                 "s3",
                 ofS3,
@@ -93,17 +89,19 @@ public final class GatewayEndpoints {
         return tls.enabled() || config.listen().hasHttps();
     }
 
-    private static List<Wanted> ofS3(ServerConfig.S3 config, ServerConfig.Tls tls) {
-        List<Wanted> all = new ArrayList<>(List.of(new Wanted("--s3", config.address(), tls.enabled())));
-        config.listen().http().ifPresent(address -> all.add(new Wanted("s3.listen.http", address, false)));
-        config.listen().https().ifPresent(address -> all.add(new Wanted("s3.listen.https", address, true)));
+    private static List<Listener> ofS3(ServerConfig.S3 config, ServerConfig.Tls tls) {
+        List<Listener> all = new ArrayList<>(List.of(new Listener("--s3", config.address(), tls.enabled())));
+        config.listen().http().ifPresent(address -> all.add(new Listener("s3.listen.http", address, false)));
+        config.listen().https().ifPresent(address -> all.add(new Listener("s3.listen.https", address, true)));
         return all;
     }
 
-    private static List<Wanted> ofSites(ServerConfig.S3 config) {
-        List<Wanted> all = new ArrayList<>();
-        config.listen().sitesHttp().ifPresent(address -> all.add(new Wanted("s3.listen.sites-http", address, false)));
-        config.listen().sitesHttps().ifPresent(address -> all.add(new Wanted("s3.listen.sites-https", address, true)));
+    private static List<Listener> ofSites(ServerConfig.S3 config) {
+        List<Listener> all = new ArrayList<>();
+        config.listen().sitesHttp().ifPresent(address -> all.add(new Listener("s3.listen.sites-http", address, false)));
+        config.listen()
+                .sitesHttps()
+                .ifPresent(address -> all.add(new Listener("s3.listen.sites-https", address, true)));
         return all;
     }
 
@@ -113,17 +111,17 @@ public final class GatewayEndpoints {
         if (hasHttps(config, tls)) {
             Certificates.requireReadable(tls);
         }
-        List<Wanted> all = new ArrayList<>(ofS3(config, tls));
+        List<Listener> all = new ArrayList<>(ofS3(config, tls));
         all.addAll(ofSites(config));
-        all.add(new Wanted("--admin", admin.address(), tls.enabled()));
+        all.add(new Listener("--admin", admin.address(), tls.enabled()));
         probe(all);
     }
 
-    private static void probe(List<Wanted> all) throws StartException {
+    private static void probe(List<Listener> all) throws StartException {
         if (all.isEmpty()) {
             return;
         }
-        Wanted first = all.getFirst();
+        Listener first = all.getFirst();
         try (ServerSocket socket = new ServerSocket()) {
             socket.bind(first.address.resolve());
             probe(all.subList(1, all.size()));
@@ -137,7 +135,7 @@ public final class GatewayEndpoints {
 
     private static HttpServer listen(
             String name,
-            List<Wanted> wanted,
+            List<Listener> listeners,
             TlsSource certificates,
             ExchangeHandler handler,
             ServerConfig.S3 config,
@@ -146,10 +144,10 @@ public final class GatewayEndpoints {
         HttpServer server = new HttpServer(
                 new HttpServer.Settings(
                         name,
-                        wanted.stream()
+                        listeners.stream()
                                 .map(one -> new HttpServer.Port(one.address.resolve(), one.secure))
                                 .toList(),
-                        wanted.stream().anyMatch(Wanted::secure) ? Optional.of(certificates) : Optional.empty(),
+                        listeners.stream().anyMatch(Listener::secure) ? Optional.of(certificates) : Optional.empty(),
                         HttpLimits.DEFAULT.withMaxConnections(config.maxConnections()),
                         ProxyRanges.of(config.proxies()),
                         parts.gateway()::isShortForDownloads),
@@ -157,13 +155,7 @@ public final class GatewayEndpoints {
                 parts.gateway().protocolErrors(),
                 InstantSource.system(),
                 parts.loops());
-        opened(name, server, parts);
-        return server;
-    }
-
-    private static void opened(String name, HttpServer server, Parts parts) {
-        parts.opened().accept(server);
-        parts.metrics().observe(name, server);
+        return Endpoints.register(parts.context(), name, server);
     }
 
     /** The certificates of the configuration, and those of sites' own domains. */

@@ -5,52 +5,32 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.io.AlreadyLockedException;
-import io.coffer.common.io.BufferPool;
+import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.IsolatedCalls;
 import io.coffer.common.io.NoSpaceException;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.DataServer;
-import io.coffer.dataserver.DataServerOptions;
-import io.coffer.dataserver.DiskConfig;
-import io.coffer.dataserver.background.MaintenanceRates;
 import io.coffer.dataserver.background.SystemGroup;
-import io.coffer.dataserver.disk.DiskRefusedException;
 import io.coffer.dataserver.repair.RepairEngine;
-import io.coffer.dataserver.repair.RepairQueue;
-import io.coffer.dataserver.repair.RunningRepair;
-import io.coffer.deploy.backup.BackupSource;
-import io.coffer.deploy.backup.BackupWorker;
-import io.coffer.deploy.config.ProgramVersion;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.config.StartException;
-import io.coffer.deploy.observe.Metrics;
 import io.coffer.deploy.observe.TraceSender;
-import io.coffer.deploy.role.AuditStart;
+import io.coffer.deploy.role.CloseStack;
+import io.coffer.deploy.role.DataserverRole;
 import io.coffer.deploy.role.EncryptionRoots;
-import io.coffer.deploy.role.FederationFiles;
 import io.coffer.deploy.role.GatewayEndpoints;
-import io.coffer.deploy.role.MetadataReadiness;
-import io.coffer.deploy.role.SharedFileSystems;
-import io.coffer.deploy.role.StartNotes;
-import io.coffer.gateway.Gateway;
-import io.coffer.gateway.access.auth.SecretSealer;
-import io.coffer.gateway.core.audit.AuditTrail;
-import io.coffer.gateway.core.error.RequestException;
+import io.coffer.deploy.role.GatewayRole;
+import io.coffer.deploy.role.MetaserverRole;
+import io.coffer.deploy.role.RoleContext;
 import io.coffer.gateway.core.http.EventLoops;
-import io.coffer.gateway.core.http.HttpServer;
-import io.coffer.gateway.core.switches.Switch;
-import io.coffer.gateway.core.switches.Switches;
-import io.coffer.gateway.store.extent.MissingChunks;
 import io.coffer.gateway.store.kms.RootKeys;
-import io.coffer.gateway.store.object.ObjectWriter;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.MetaServerConfig;
 import io.coffer.metaserver.MetaServerIdentity;
 import io.coffer.metaserver.UnknownVersionException;
-import io.coffer.metaserver.background.Background;
 import io.coffer.metaserver.background.ClusterBootstrap;
 import io.coffer.metaserver.consensus.CopySet;
 import java.io.File;
@@ -59,13 +39,10 @@ import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,14 +50,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A store of one process: metaserver, dataserver and gateway, wired by direct calls. {@link #start} opens them from the disks up,
- * {@link #close} closes them in the opposite order.
+ * The process {@code coffer server}: a single-node deployment that runs all three roles, connected by direct calls. {@link #start} opens them from
+ * the disks up, and {@link #close} closes them in reverse order.
  */
 public final class CofferServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CofferServer.class);
 
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
 
     /** A new store has few metadata: a disk that takes longer for them has a problem. */
     private static final Duration FIRST_COPIES = Duration.ofSeconds(20);
@@ -92,12 +68,11 @@ public final class CofferServer implements AutoCloseable {
     private static final long VERIFIED_AT_START_BYTES = 256L << 20;
 
     private static final String LOCATION = "site/rack/node";
-    private static final long EXTENT_LIMIT = 64L << 20;
 
     /** What repair reads while it yields to clients; disks of one host share their time with requests. */
     private static final long REPAIR_BYTES_PER_SECOND = 64L << 20;
 
-    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private final CloseStack resources = new CloseStack();
     private final ServerConfig config;
     private final GatewayEndpoints endpoints;
     private final RootCredentials root;
@@ -128,7 +103,7 @@ public final class CofferServer implements AutoCloseable {
         Optional<RootCredentials> madeRoot = Optional.empty();
         boolean isNew = directories.isNew();
         try (FirstStartLog quiet = FirstStartLog.of(isNew)) {
-            open(TraceSender.start(
+            resources.add(TraceSender.start(
                     config.tracing(), "coffer-server", config.s3().address().toString()));
             if (failedMetadata.isEmpty()) {
                 StartChecks.requirePossible(config, environment, directories, secure);
@@ -143,7 +118,7 @@ public final class CofferServer implements AutoCloseable {
                 MetadataMarks.check(directories, accepted.olderMetadata());
             }
             StoreDirectory.Identity identity = directories.identity(UUID::randomUUID);
-            MetaServer meta = open(openMetadata(directories, identity, accepted.olderMetadata()));
+            MetaServer meta = resources.add(openMetadata(directories, identity, accepted.olderMetadata()));
             this.metadata = meta;
             warnOfTimeAhead(meta);
             this.metadataDirectory = directories.first().path();
@@ -153,16 +128,19 @@ public final class CofferServer implements AutoCloseable {
             StoreKeys storeKeys = StoreKeys.open(directories, meta.client(), accepted.lostKey(), secure);
             ClusterKey key = storeKeys.clusterKey();
             RootKeys roots = EncryptionRoots.withOwn(config.encryption(), key, secure);
-            EncryptionRoots.warnOfReadableFiles(config.encryption());
             this.root = storeKeys.findRoot(environment, meta.client(), secure);
             madeRoot = madeCredentials().filter(_ -> isNew);
 
-            RepairQueue repairs = new RepairQueue(Ticker.SYSTEM);
-            SystemGroup group = new SystemGroup(meta.client(), WallClock.SYSTEM, secure);
-            // Before the disks, as the map knows which of them were where.
-            List<DiskConfig> disks = disks(directories, identity, group.map());
-            SharedFileSystems shared = SharedFileSystems.of(disks);
-            DataServer data = open(openDisks(disks, shared, identity, repairs, secure));
+            RoleContext context = RoleContext.open(
+                    identity.cluster(), identity.node(), meta.client(), WallClock.SYSTEM, secure, resources);
+            DataserverRole dataserver = new DataserverRole(context);
+            SystemGroup group = dataserver.systemGroup();
+            List<String> disks = directories.all().stream()
+                    .map(directory -> directory.pathOf(StoreDirectory.DISK))
+                    .toList();
+            DataServer data = dataserver.open(
+                    new DataserverRole.Disks(disks, group.map(), true),
+                    config.storage().scrubPeriod());
             this.data = data;
             ChunkStores stores = node -> node.equals(identity.node()) ? Optional.of(data.chunks()) : Optional.empty();
             int usable = usableDirectories(group.map());
@@ -178,102 +156,42 @@ public final class CofferServer implements AutoCloseable {
                     StoreProtection.describe(
                             protection.scheme(), usable, ready.map().volumes().values()));
 
-            BufferPool buffers = BufferPool.ofTotalBytes(
-                    BufferPool.DEFAULT_BUFFER_BYTES, config.memory().buffers().bytes());
-            Metrics metrics = open(new Metrics());
-            metrics.observe(data);
-            metrics.observe(meta);
-            metrics.observe(buffers);
-            // Not beside the directory of the metadata, because earlier releases refuse a store that has anything else
-            // there.
-            AuditTrail audit = open(AuditStart.of(
-                    config.audit(),
-                    config.outbound(),
-                    "server",
-                    directories.first().existing(StoreDirectory.META),
-                    WallClock.SYSTEM::now));
-            metrics.observe(audit);
-            Gateway gateway = new Gateway(
-                    gatewaySettings(policy),
-                    new Gateway.Parts(
-                            meta.client(),
-                            stores,
-                            new MissingChunks(stores),
-                            new SecretSealer(key.sealer(secure)),
-                            roots,
-                            buffers,
-                            metrics.requests(),
-                            audit,
-                            config.outbound().guards(),
-                            FederationFiles.load(
-                                    config.federation(),
-                                    config.tls(),
-                                    config.s3().listen()),
-                            () -> MetadataReadiness.notReady(meta),
-                            () -> hasAllCopies(meta),
-                            metrics::scrape,
-                            () -> ClusterMap.EMPTY,
-                            Optional::empty,
-                            WallClock.SYSTEM::now,
-                            ThreadLocalRandom::current,
-                            secure));
-            gateway.accounts().ensureRootKey(ready.root().id(), root.accessKey(), root.secretKey());
+            // Inside the metadata directory, because earlier releases refuse a store with unknown entries beside it.
+            FileSystem home = directories.first().existing(StoreDirectory.META);
+            GatewayRole gateway = new GatewayRole(
+                    context,
+                    config.gateway(),
+                    new GatewayRole.Parts(stores, () -> ClusterMap.EMPTY, policy, key, roots, home, Optional::empty),
+                    new GatewayRole.Health(() -> MetaserverRole.notReady(meta), () -> hasAllCopies(meta)));
+            gateway.gateway().accounts().ensureRootKey(ready.root().id(), root.accessKey(), root.secretKey());
             storeKeys.noteRoot(root);
-            metrics.observe(gateway);
-            metrics.observeMap(() -> map(gateway));
-            metrics.observeCluster(() -> map(gateway));
-            RunningRepair repair = open(data.startRepair(
-                    identity.node(),
+            context.metrics().observeMap(gateway::map);
+            dataserver.startJobs(
+                    data,
                     stores,
-                    () -> map(gateway),
-                    group,
+                    gateway::map,
                     new RepairEngine.Pace(
-                            REPAIR_BYTES_PER_SECOND, config.storage().crossCheckPeriod()),
-                    repairs));
-            open(data.awaitMissingDisks(identity.node(), group));
-            open(new MetadataSpaceReclaimer(data::disks, meta::giveBackSpace).start());
-            metrics.observe(repair.engine());
-            meta.startBackground(
+                            REPAIR_BYTES_PER_SECOND, config.storage().crossCheckPeriod()));
+            resources.add(new MetadataSpaceReclaimer(data::disks, meta::giveBackSpace).start());
+            MetaserverRole metaserver = new MetaserverRole(context, meta, gateway::map);
+            metaserver.startJobs(
                     stores,
-                    WallClock.SYSTEM,
-                    Ticker.SYSTEM,
-                    secure,
-                    () -> List.of(policy),
-                    Background.Pace.DEFAULT,
-                    config.lifecycle().pace(),
-                    config.backup());
+                    new MetaserverRole.Settings(
+                            policy,
+                            config.lifecycle(),
+                            config.backup(),
+                            config.storage().scrubPeriod()));
 
-            meta.scrubber().start(config.storage().scrubPeriod());
-            this.copies = open(MetadataCopies.start(meta, directories, storeKeys, identity.cluster()));
+            this.copies = resources.add(MetadataCopies.start(meta, directories, storeKeys, identity.cluster()));
             if (directories.isNew()) {
                 copies.awaitAll(FIRST_COPIES);
             }
-            open(MetadataMarks.start(meta, directories.all()));
+            resources.add(MetadataMarks.start(meta, directories.all()));
             directories.founded();
-            BackupSource source = new BackupSource(
-                    meta,
-                    new MetaServerIdentity(identity.cluster(), identity.node()),
-                    ProgramVersion.text(),
-                    config.directories(),
-                    storeKeys::belongings);
-            metrics.observe(open(BackupWorker.start(source, gateway.backups(), () -> map(gateway), WallClock.SYSTEM)));
-            open(HungDirectory.withDeadline(
-                    gateway.startAccessLogs(identity.node(), directories.first().existing(StoreDirectory.META))));
-            open(gateway.domains().start());
-            this.endpoints = new GatewayEndpoints(
-                    config.s3(),
-                    config.admin(),
-                    config.tls(),
-                    new GatewayEndpoints.Parts(
-                            gateway, storeKeys.files(), open(EventLoops.start("s3")), metrics, this::open));
-            new StartNotes(gateway.clusterSwitches(), config.s3(), config.tls().enabled()).log();
-            ProgramVersion.logUnfinishedUpgrade(meta.client());
-            open(gateway.watchRootKeys());
-            open(gateway.followPurges());
-            open(gateway.identities().start());
-            open(gateway.startRewraps(identity.node()));
-            open(gateway.startCoding(identity.node()));
-            open(gateway.watchDirectory(identity.node()));
+            metaserver.startBackups(gateway, config.directories(), storeKeys::belongings);
+            this.endpoints = gateway.listen(
+                    storeKeys.files(), resources.add(EventLoops.start("s3")), HungDirectory::withDeadline);
+            gateway.startJobs();
             started = true;
         } finally {
             if (!started) {
@@ -342,7 +260,7 @@ public final class CofferServer implements AutoCloseable {
             return false;
         }
         LOG.error("the disk of the metadata in use does not answer: starting again without {}", metadataDirectory);
-        opened.remove(metadata);
+        resources.remove(metadata);
         close();
         hung.add(HungDirectory.leave(directories, metadata, data));
         return true;
@@ -388,23 +306,7 @@ public final class CofferServer implements AutoCloseable {
     @Override
     public void close() {
         closing = true;
-        while (!opened.isEmpty()) {
-            AutoCloseable last = opened.pop();
-            try {
-                if (last instanceof HttpServer server) {
-                    server.close(DRAIN_TIMEOUT);
-                } else {
-                    last.close();
-                }
-            } catch (Exception e) {
-                LOG.warn("{} did not close cleanly", last.getClass().getSimpleName(), e);
-            }
-        }
-    }
-
-    private <T extends AutoCloseable> T open(T part) {
-        opened.push(part);
-        return part;
+        resources.close();
     }
 
     /** An empty mount point must not raise the number of copies, which would stop the start, nor lower the number that the store has had. */
@@ -417,13 +319,6 @@ public final class CofferServer implements AutoCloseable {
                 .max()
                 .orElse(1);
         return Math.min(given, Math.max(given - unmounted, widest));
-    }
-
-    private static List<DiskConfig> disks(
-            StoreDirectories directories, StoreDirectory.Identity identity, ClusterMap known) {
-        return directories.all().stream()
-                .map(directory -> DiskConfig.of(directory.pathOf(StoreDirectory.DISK), identity.node(), known))
-                .toList();
     }
 
     /** The store as its cluster map has it. */
@@ -526,69 +421,6 @@ public final class CofferServer implements AutoCloseable {
             meta.close();
         } catch (IOException e) {
             LOG.warn("the metadata in {} did not close cleanly", directory, e);
-        }
-    }
-
-    private DataServer openDisks(
-            List<DiskConfig> disks,
-            SharedFileSystems shared,
-            StoreDirectory.Identity identity,
-            RepairQueue repairs,
-            SecureRandom random)
-            throws StartException, DiskRefusedException {
-        DataServerOptions defaults = DataServerOptions.DEFAULT;
-        MaintenanceRates rates = defaults.maintenance();
-        DataServerOptions options = new DataServerOptions(
-                defaults.disk(),
-                defaults.indexMemoryBytes(),
-                defaults.bufferBytes(),
-                new MaintenanceRates(
-                        rates.compactBytesPerSecond(), config.storage().scrubPeriod(), rates.maxScrubBytesPerSecond()));
-        DataServer data = DataServer.openUnregistered(
-                disks,
-                identity.cluster(),
-                identity.node(),
-                options,
-                new DataServer.Surroundings(
-                        // Each disk has metadata, too.
-                        path -> shared.at(path).keeping(MetaServer::reserveBytes),
-                        WallClock.SYSTEM,
-                        Ticker.SYSTEM,
-                        random,
-                        repairs));
-        // Where the only disk is missing, inlined objects are served, and an operator can say that it is lost.
-        if (data.disks().isEmpty() && !data.unavailable().stream().anyMatch(DataServer.Unavailable::missing)) {
-            String reason = data.unavailable().getFirst().reason();
-            data.close();
-            throw new StartException("no disk can be used: " + reason);
-        }
-        return data;
-    }
-
-    private Gateway.Settings gatewaySettings(String policy) {
-        Switches switches = Switches.of(config.switches());
-        return new Gateway.Settings(
-                config.s3().settings(),
-                config.s3().signatures(switches),
-                new ObjectWriter.Settings((int) config.storage().inlineLimit().bytes(), EXTENT_LIMIT, policy),
-                encryption(switches, config.encryption()),
-                config.switches(),
-                config.metadata().deadline(),
-                ProgramVersion.text(),
-                "",
-                config.cache().settings());
-    }
-
-    /** How a gateway with this configuration encrypts. */
-    public static Gateway.Encryption encryption(Switches switches, ServerConfig.Encryption encryption) {
-        return new Gateway.Encryption(switches.get(Switch.REGION), encryption.customerKeys(), encryption.rewrapRate());
-    }
-
-    private static ClusterMap map(Gateway gateway) {
-        try {
-            return gateway.map();
-        } catch (RequestException e) {
-            return ClusterMap.EMPTY;
         }
     }
 }

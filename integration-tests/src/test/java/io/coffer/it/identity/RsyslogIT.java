@@ -7,7 +7,7 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.config.AuditConfig;
 import io.coffer.deploy.config.OutboundConfig;
-import io.coffer.deploy.role.AuditStart;
+import io.coffer.deploy.role.AuditDestinations;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditTrail;
 import io.coffer.gateway.core.audit.Destination;
@@ -54,7 +54,7 @@ class RsyslogIT {
                 100);
         String[] command = {RSYSLOGD, "-n", "-f", settings.toString(), "-i", directory + "/pid"};
         try (Daemon _ = new Daemon(directory.resolve("rsyslog.log"), port, command);
-                AuditTrail trail = AuditStart.of(
+                AuditTrail trail = AuditDestinations.start(
                         config,
                         new OutboundConfig(),
                         "gw-1",

@@ -25,24 +25,24 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts the audit log of a process from its configuration. */
-public final class AuditStart {
-    private static final Logger LOG = LoggerFactory.getLogger(AuditStart.class);
+/** Opens the configured destinations of the audit log: files, syslog and a webhook. */
+public final class AuditDestinations {
+    private static final Logger LOG = LoggerFactory.getLogger(AuditDestinations.class);
 
     private static final String DIRECTORY = "audit";
     private static final int MAX_TOKEN_BYTES = 16 << 10;
 
-    /** What a webhook answers is not looked at, but some repeat a part of what they were sent. */
+    /** A webhook's response is ignored, but some webhooks echo a part of the request. */
     private static final int MAX_ANSWER_BYTES = 1 << 20;
 
-    private AuditStart() {}
+    private AuditDestinations() {}
 
     /**
      * @param node the name of the process in its records
      * @param home where the directory of the files is made, unless the configuration names one
      * @throws StartException if a file or directory that the configuration names cannot be used
      */
-    public static AuditTrail of(
+    public static AuditTrail start(
             AuditConfig config, OutboundConfig outbound, String node, FileSystem home, InstantSource clock)
             throws StartException {
         OutboundGuard guard = outbound.guards().configured();

@@ -7,15 +7,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Waits, at a start, for what other processes have to bring about. */
-final class Waiting {
+final class StartupRetry {
     /** A whole cluster may be starting on busy machines. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static final Duration PAUSE = Duration.ofMillis(250);
 
-    private static final Logger LOG = LoggerFactory.getLogger(Waiting.class);
+    private static final Logger LOG = LoggerFactory.getLogger(StartupRetry.class);
 
-    private Waiting() {}
+    private StartupRetry() {}
 
     /** What is asked for again and again. */
     @FunctionalInterface

@@ -7,9 +7,9 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The parts of a process in the order in which they were opened; they are closed in the opposite one. Not thread-safe. */
-public final class Opened implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Opened.class);
+/** The open resources of a process, which are closed in reverse order. A failure to close one is logged and does not stop the others. Not thread-safe. */
+public final class CloseStack implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(CloseStack.class);
 
     /** How long requests in flight may take to end. */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
@@ -19,6 +19,11 @@ public final class Opened implements AutoCloseable {
     public <T extends AutoCloseable> T add(T part) {
         parts.push(part);
         return part;
+    }
+
+    /** Leaves the closing of a resource to the caller. */
+    public void remove(AutoCloseable part) {
+        parts.remove(part);
     }
 
     @Override

@@ -1,0 +1,27 @@
+package io.coffer.deploy.config;
+
+import io.coffer.common.unit.DataSize;
+import io.coffer.gateway.access.federation.FederationSettings;
+import io.coffer.gateway.core.switches.Layer;
+
+/**
+ * The settings of the gateway role, which the configuration of each kind of process supplies.
+ *
+ * @param name the name of the process in audit records
+ * @param location the failure domains of the process, for reads from nearby copies; empty if all copies are equally near
+ */
+public record GatewaySettings(
+        String name,
+        String location,
+        ServerConfig.S3 s3,
+        ServerConfig.Admin admin,
+        ServerConfig.Tls tls,
+        DataSize inlineLimit,
+        ServerConfig.Metadata metadata,
+        ServerConfig.Memory memory,
+        CacheConfig cache,
+        ServerConfig.Encryption encryption,
+        AuditConfig audit,
+        OutboundConfig outbound,
+        Layer switches,
+        FederationSettings federation) {}

@@ -1,0 +1,180 @@
+package io.coffer.deploy.role;
+
+import io.coffer.common.chunk.ChunkStores;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.io.FileSystem;
+import io.coffer.common.seal.ClusterKey;
+import io.coffer.deploy.config.GatewaySettings;
+import io.coffer.deploy.config.ProgramVersion;
+import io.coffer.deploy.config.ServerConfig;
+import io.coffer.deploy.config.StartException;
+import io.coffer.gateway.Gateway;
+import io.coffer.gateway.access.auth.SecretSealer;
+import io.coffer.gateway.core.audit.AuditTrail;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.EventLoops;
+import io.coffer.gateway.core.http.HttpServer;
+import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.store.extent.MissingChunks;
+import io.coffer.gateway.store.kms.RootKeys;
+import io.coffer.gateway.store.object.ObjectWriter;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Wires and starts a gateway. The constructor serves nothing yet, so that the process can store the root account's key first. The process then calls
+ * {@link #listen} and {@link #startJobs}, or {@link #serveAdminOnly}.
+ */
+public final class GatewayRole {
+    private static final long EXTENT_LIMIT = 64L << 20;
+
+    private final RoleContext context;
+    private final GatewaySettings settings;
+    private final FileSystem home;
+    private final BufferPool buffers;
+    private final Gateway gateway;
+
+    /**
+     * The dependencies that differ between processes.
+     *
+     * @param pushedMap the cluster map as it is pushed to this process; {@link ClusterMap#EMPTY} if the gateway has to fetch it
+     * @param defaultPolicy the protection scheme of buckets without a policy
+     * @param home the directory for audit files and for access log lines that cannot be delivered yet
+     * @param authority the cluster's certificate authority, if it has one
+     */
+    public record Parts(
+            ChunkStores stores,
+            Supplier<ClusterMap> pushedMap,
+            String defaultPolicy,
+            ClusterKey clusterKey,
+            RootKeys rootKeys,
+            FileSystem home,
+            Supplier<Optional<X509Certificate>> authority) {}
+
+    /**
+     * The inputs of the health checks.
+     *
+     * @param notReady the reason why requests cannot be served now; empty if they can
+     * @param hasMetadataCopies whether all copies of the metadata that this process has to keep are complete
+     */
+    public record Health(Supplier<Optional<String>> notReady, BooleanSupplier hasMetadataCopies) {}
+
+    public GatewayRole(RoleContext context, GatewaySettings settings, Parts parts, Health health)
+            throws StartException {
+        this.context = context;
+        this.settings = settings;
+        this.home = parts.home();
+        this.buffers = BufferPool.ofTotalBytes(
+                BufferPool.DEFAULT_BUFFER_BYTES, settings.memory().buffers().bytes());
+        InstantSource clock = context.clock() instanceof InstantSource source ? source : context.clock()::now;
+        AuditTrail audit = context.resources()
+                .add(AuditDestinations.start(settings.audit(), settings.outbound(), settings.name(), home, clock));
+        context.metrics().observe(audit);
+        EncryptionRoots.warnOfReadableFiles(settings.encryption());
+        this.gateway = new Gateway(
+                gatewaySettings(settings, parts.defaultPolicy()),
+                new Gateway.Parts(
+                        context.metadata(),
+                        parts.stores(),
+                        new MissingChunks(parts.stores()),
+                        new SecretSealer(parts.clusterKey().sealer(context.random())),
+                        parts.rootKeys(),
+                        buffers,
+                        context.metrics().requests(),
+                        audit,
+                        settings.outbound().guards(),
+                        FederationFiles.load(
+                                settings.federation(),
+                                settings.tls(),
+                                settings.s3().listen()),
+                        health.notReady(),
+                        health.hasMetadataCopies(),
+                        context.metrics()::scrape,
+                        parts.pushedMap(),
+                        parts.authority(),
+                        clock,
+                        ThreadLocalRandom::current,
+                        context.random()));
+    }
+
+    private static Gateway.Settings gatewaySettings(GatewaySettings settings, String defaultPolicy) {
+        Switches switches = Switches.of(settings.switches());
+        ServerConfig.Encryption encryption = settings.encryption();
+        return new Gateway.Settings(
+                settings.s3().settings(),
+                settings.s3().signatures(switches),
+                new ObjectWriter.Settings((int) settings.inlineLimit().bytes(), EXTENT_LIMIT, defaultPolicy),
+                new Gateway.Encryption(switches.get(Switch.REGION), encryption.customerKeys(), encryption.rewrapRate()),
+                settings.switches(),
+                settings.metadata().deadline(),
+                ProgramVersion.text(),
+                settings.location(),
+                settings.cache().settings());
+    }
+
+    /**
+     * Opens all endpoints. Access logs and custom domains start before the first request and stop after the last.
+     *
+     * @param keys the directory for a self-signed certificate
+     * @param homeWriters wraps each resource that writes to the home directory when it closes, so that the process can limit the wait for that disk
+     */
+    public GatewayEndpoints listen(FileSystem keys, EventLoops loops, UnaryOperator<AutoCloseable> homeWriters)
+            throws IOException, StartException {
+        CloseStack resources = context.resources();
+        context.metrics().observe(buffers);
+        context.metrics().observe(gateway);
+        resources.add(homeWriters.apply(gateway.startAccessLogs(context.node(), home)));
+        resources.add(gateway.domains().start());
+        return new GatewayEndpoints(
+                settings.s3(),
+                settings.admin(),
+                settings.tls(),
+                new GatewayEndpoints.Parts(gateway, keys, loops, context));
+    }
+
+    /** Starts the background jobs. Call it once the node is on the cluster map, by which the jobs divide their work. */
+    public void startJobs() {
+        CloseStack resources = context.resources();
+        NodeId node = context.node();
+        new StartNotes(gateway.clusterSwitches(), settings.s3(), settings.tls().enabled()).log();
+        resources.add(gateway.watchRootKeys());
+        resources.add(gateway.followPurges());
+        resources.add(gateway.identities().start());
+        resources.add(gateway.startRewraps(node));
+        resources.add(gateway.startCoding(node));
+        resources.add(gateway.watchDirectory(node));
+    }
+
+    /** Opens the admin endpoint without S3, and starts only the jobs that the admin API needs. */
+    public HttpServer serveAdminOnly() throws IOException {
+        context.resources().add(gateway.identities().start());
+        return Endpoints.listenAdmin(
+                context,
+                settings.admin().address(),
+                Optional.empty(),
+                settings.s3().maxConnections(),
+                gateway.admin());
+    }
+
+    public Gateway gateway() {
+        return gateway;
+    }
+
+    /** The gateway's view of the cluster map; {@link ClusterMap#EMPTY} if it cannot be read. */
+    public ClusterMap map() {
+        try {
+            return gateway.map();
+        } catch (RequestException e) {
+            return ClusterMap.EMPTY;
+        }
+    }
+}

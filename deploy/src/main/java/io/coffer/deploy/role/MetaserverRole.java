@@ -1,0 +1,86 @@
+package io.coffer.deploy.role;
+
+import io.coffer.common.chunk.ChunkStores;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.time.Ticker;
+import io.coffer.deploy.backup.BackupSource;
+import io.coffer.deploy.backup.BackupWorker;
+import io.coffer.deploy.config.ProgramVersion;
+import io.coffer.deploy.config.ServerConfig;
+import io.coffer.metaserver.MetaServer;
+import io.coffer.metaserver.MetaServerIdentity;
+import io.coffer.metaserver.background.Background;
+import io.coffer.metaserver.background.BackupRetention;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Starts the background jobs, backups and metrics of a metaserver. The process opens and closes the metaserver, because it chooses the directory and the peers. */
+public final class MetaserverRole {
+    private final RoleContext context;
+    private final MetaServer meta;
+    private final Supplier<ClusterMap> map;
+
+    /** @param defaultPolicy the protection scheme of buckets without a policy */
+    public record Settings(
+            String defaultPolicy, ServerConfig.Lifecycle lifecycle, BackupRetention retention, Duration scrubPeriod) {}
+
+    public MetaserverRole(RoleContext context, MetaServer meta, Supplier<ClusterMap> map) {
+        this.context = context;
+        this.meta = meta;
+        this.map = map;
+    }
+
+    /** Starts the background jobs, which stop when the metaserver closes. */
+    public void startJobs(ChunkStores stores, Settings settings) {
+        ProgramVersion.logUnfinishedUpgrade(context.metadata());
+        context.metrics().observe(meta);
+        context.metrics().observeCluster(map);
+        meta.startBackground(
+                stores,
+                context.clock(),
+                Ticker.SYSTEM,
+                context.random(),
+                () -> List.of(settings.defaultPolicy()),
+                Background.Pace.DEFAULT,
+                settings.lifecycle().pace(),
+                settings.retention());
+        meta.scrubber().start(settings.scrubPeriod());
+    }
+
+    /**
+     * Starts to run the backups that are requested through the admin API or scheduled.
+     *
+     * @param directories the directories of the process, which must not receive a backup
+     * @param files the files that a restore needs besides the metadata groups
+     */
+    public void startBackups(GatewayRole admin, List<String> directories, BackupSource.Belongings files) {
+        BackupSource source = new BackupSource(
+                meta,
+                new MetaServerIdentity(context.cluster(), context.node()),
+                ProgramVersion.text(),
+                directories,
+                files);
+        context.metrics()
+                .observe(context.resources()
+                        .add(BackupWorker.start(source, admin.gateway().backups(), map, context.clock())));
+    }
+
+    /** The reason why the metadata groups cannot serve now; empty if they can. It does not wait for any disk. */
+    public static Optional<String> notReady(MetaServer meta) {
+        for (MetaServer.GroupStatus group : meta.status()) {
+            String name = "metadata group " + group.group().value();
+            if (group.failure().isPresent()) {
+                return Optional.of(name + " has stopped");
+            }
+            if (group.raft().hangs()) {
+                return Optional.of(name + " waits for its disk, which does not answer");
+            }
+            if (group.leader().isEmpty()) {
+                return Optional.of(name + " has no leader");
+            }
+        }
+        return Optional.empty();
+    }
+}

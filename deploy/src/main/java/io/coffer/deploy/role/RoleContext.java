@@ -1,0 +1,35 @@
+package io.coffer.deploy.role;
+
+import io.coffer.common.id.ClusterId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.time.WallClock;
+import io.coffer.deploy.observe.Metrics;
+import java.security.SecureRandom;
+
+/**
+ * The services that a process gives to each of its roles.
+ *
+ * @param metadata a client that calls the metadata groups directly or over the network
+ * @param resources receives everything that a role opens, so that the process closes all its roles in the reverse order of their start
+ */
+public record RoleContext(
+        ClusterId cluster,
+        NodeId node,
+        MetadataClient metadata,
+        WallClock clock,
+        SecureRandom random,
+        Metrics metrics,
+        CloseStack resources) {
+
+    /** Creates the metrics registry of the process. */
+    public static RoleContext open(
+            ClusterId cluster,
+            NodeId node,
+            MetadataClient metadata,
+            WallClock clock,
+            SecureRandom random,
+            CloseStack resources) {
+        return new RoleContext(cluster, node, metadata, clock, random, resources.add(new Metrics()), resources);
+    }
+}
