@@ -14,10 +14,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Nodes, disks, volumes, metadata groups and protection policies at one revision of the system group. Immutable.
+ * The nodes, disks, volumes, metadata groups and protection policies at one revision of the system group. Immutable.
  *
- * @param removed nodes that were of the cluster and are none any more; no node is in both
- * @param policies by name: those that operators have defined, and the built-in ones that a bucket or a default has named
+ * @param removed the nodes that were removed from the cluster; none of them is in {@code nodes}
+ * @param policies the policies by name: those that operators have defined, and the built-in ones that a bucket or a default has named
  */
 public record ClusterMap(
         long revision,
@@ -94,7 +94,7 @@ public record ClusterMap(
         return stored != null ? Optional.of(stored) : ProtectionPolicy.builtIn(name);
     }
 
-    /** The groups that hold objects, in ascending order. The map of a store of one process lists no groups, and it has one. */
+    /** Returns the groups that hold objects, in ascending order. A single-node deployment has one, which its map does not list. */
     public List<GroupId> bucketGroups() {
         return groups.isEmpty()
                 ? List.of(GroupId.ONLY_BUCKETS)
@@ -105,15 +105,15 @@ public record ClusterMap(
     }
 
     /**
-     * Whether an operator has called a disk lost for good, which takes its path from it. A lost node that drains is no such word: the drain
-     * may have begun before it went away.
+     * Whether an operator has declared a disk permanently lost, which clears its path. Draining a lost node is not such a declaration, because
+     * the drain may have begun before the node went away.
      */
     public boolean isAbandoned(Member.Location location) {
         Disk disk = disks.get(location.disk());
         return disk != null && disk.state() == Disk.State.FAILED && disk.path().isEmpty();
     }
 
-    /** Lists ascend by id, so that equal maps have equal bytes. */
+    /** Encodes the map with its lists sorted by id, so that equal maps have equal bytes. */
     public ValueMessages.ClusterMap toMessage() {
         ValueMessages.ClusterMap.Builder m =
                 ValueMessages.ClusterMap.newBuilder().setRevision(revision);

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What changed between two revisions of the cluster map. Immutable.
+ * The difference between two revisions of the cluster map. Immutable.
  *
- * @param from the revision it applies to; 0 if it applies to any, and makes it what it says
+ * @param from the revision that it applies to; 0 for a full map, which replaces any revision
  */
 public record ClusterMapDelta(
         long from,
@@ -65,7 +65,7 @@ public record ClusterMapDelta(
         }
     }
 
-    /** The whole map as a change. */
+    /** Returns a delta that contains the full map. */
     public static ClusterMapDelta full(ClusterMap map) {
         return new ClusterMapDelta(
                 0,
@@ -82,7 +82,7 @@ public record ClusterMapDelta(
         return from == 0;
     }
 
-    /** Whether it has no entries: nothing has changed. */
+    /** Whether the delta changes no entry. */
     public boolean isEmpty() {
         return nodes.isEmpty()
                 && disks.isEmpty()
@@ -112,7 +112,7 @@ public record ClusterMapDelta(
                 policies.applyTo(before.policies()));
     }
 
-    /** This change and the one after it as one: cheaper to apply to a large map than one after the other. */
+    /** Merges this delta with the following one. On a large map, the result is cheaper to apply than the two in turn. */
     public ClusterMapDelta then(ClusterMapDelta next) {
         if (next.isFull()) {
             return next;

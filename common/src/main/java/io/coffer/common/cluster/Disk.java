@@ -9,21 +9,21 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk as the cluster sees it. {@code totalBytes} and {@code freeBytes} are what its dataserver last reported.
+ * A disk in the cluster map. {@code totalBytes} and {@code freeBytes} come from its dataserver's last report.
  *
- * @param path where its node mounts it; for people
+ * @param path the mount point on its node, for display
  */
 public record Disk(DiskId id, NodeId node, String path, State state, long totalBytes, long freeBytes) {
-    /** A disk is nearly full when less than one part in so many is free. */
+    /** A disk is nearly full when its free space is below its size divided by this number. */
     private static final int NEARLY_FULL_FRACTION = 50;
 
-    /** What a disk is good for. */
+    /** The operations that a disk accepts. */
     public enum State {
         /** Reads and writes. */
         HEALTHY,
-        /** Reads and deletes; too full, or mounted read-only. */
+        /** Reads and deletes only: the disk is full or mounted read-only. */
         READ_ONLY,
-        /** Neither: an fsync or the medium failed; its chunks are rebuilt elsewhere. */
+        /** None: an fsync or the medium failed. Its chunks are rebuilt elsewhere. */
         FAILED;
 
         public ValueMessages.DiskState toMessage() {
@@ -44,7 +44,7 @@ public record Disk(DiskId id, NodeId node, String path, State state, long totalB
         }
     }
 
-    /** Stands for an unknown disk at a path, so that the empty mount point does not become a new disk before an operator says so. */
+    /** Represents an unknown disk at a path, so that the empty mount point does not become a new disk until an operator allows it. */
     public static Disk placeholder(NodeId node, String path) {
         UUID id = UUID.nameUUIDFromBytes((node + " " + path).getBytes(StandardCharsets.UTF_8));
         return new Disk(new DiskId(id), node, path, State.FAILED, 0, 0);
@@ -54,7 +54,7 @@ public record Disk(DiskId id, NodeId node, String path, State state, long totalB
         return id.equals(placeholder(node, path).id);
     }
 
-    /** Whether its node, which the caller has looked up, is up and has not lost it. */
+    /** Whether the disk has not failed and its node, which the caller has looked up, is up. */
     public boolean isInUse(@Nullable Node own) {
         return own != null && own.state() == Node.State.UP && state != State.FAILED;
     }

@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Volumes that are exposed alike.
+ * The remaining redundancy of a volume, or of a number of volumes for which it is equal.
  *
- * @param spare members that may be lost on top before something can't be read; negative when something can't be read now
- * @param missing slots whose chunks can't all be read now
+ * @param spare the further failures that they tolerate; negative if some data are unreadable now
+ * @param missing the number of slots whose chunks are not all readable now
  */
 public record Exposure(int spare, int missing, int volumes) {
     private static final Comparator<Exposure> MOST_EXPOSED_FIRST =
             Comparator.comparingInt(Exposure::spare).thenComparing(Exposure::missing, Comparator.reverseOrder());
 
-    /** All volumes of a map by how exposed they are, the most exposed first. */
+    /** Groups all volumes of a map by their redundancy, the lowest first. */
     public static List<Exposure> of(ClusterMap map) {
         Map<Exposure, Integer> counts = new TreeMap<>(MOST_EXPOSED_FIRST);
         for (Volume volume : map.volumes().values()) {
@@ -26,7 +26,7 @@ public record Exposure(int spare, int missing, int volumes) {
                 .toList();
     }
 
-    /** Of one volume. */
+    /** Returns the redundancy of one volume. */
     public static Exposure of(ClusterMap map, Volume volume) {
         int readable = RepairStatus.readableSlots(map, volume);
         return new Exposure(

@@ -2,7 +2,7 @@ package io.coffer.common.cluster;
 
 import java.util.Locale;
 
-/** The kinds of things that fail as a whole, from the widest to the narrowest. A node's location names the first three. */
+/** The levels of failure domains, from the widest to the narrowest. A node's location names the first three. */
 public enum FailureDomain {
     SITE,
     RACK,

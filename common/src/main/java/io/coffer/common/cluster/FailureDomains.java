@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What fails together: every disk's nested domains, from the locations of the nodes. Immutable. */
+/** The nested failure domains of every disk, derived from the locations of the nodes. Immutable. */
 public final class FailureDomains {
     private static final int LEVELS = FailureDomain.values().length;
 
     /** For each disk, the numbers of its domains from the widest level to the narrowest. */
     private final Map<DiskId, int[]> domains = new HashMap<>();
 
-    /** The disks that volumes wait for rather than crowd together: all but those that an operator has given up. */
+    /** The disks that placement waits for instead of crowding members together: all except those of lost nodes that an operator drains. */
     private final List<DiskId> expected = new ArrayList<>();
 
-    /** The disks that take members now, or will when their node is back from a short absence. */
+    /** The disks that accept members now, or will when their node returns from a short absence. */
     private final List<Disk> serving = new ArrayList<>();
 
     private final ClusterMap map;
@@ -55,12 +55,12 @@ public final class FailureDomains {
         }
     }
 
-    /** The same domains, of which only those in some sites serve or are waited for. */
+    /** Returns the same domains, with only the disks of some sites counted as serving or expected. */
     public FailureDomains within(Sites others) {
         return others.equals(sites) ? this : new FailureDomains(map, others);
     }
 
-    /** Whether a disk is in the sites that count here. Where there is a restriction, one that the map doesn't know is not. */
+    /** Whether a disk is in the allowed sites. If the sites are restricted, an unknown disk is outside them. */
     boolean includes(DiskId id) {
         if (sites.isAny()) {
             return true;
@@ -70,7 +70,7 @@ public final class FailureDomains {
         return node != null && sites.include(node);
     }
 
-    /** The name of the domain of a level that a node is in, such as {@code site/rack}. A node counts as its own disk. */
+    /** Returns the name of a node's domain at a level, such as {@code site/rack}. At the disk level it is the node's own. */
     public static String name(FailureDomain level, Node node) {
         String[] parts = node.location().split("/", -1);
         return switch (level) {
@@ -81,7 +81,7 @@ public final class FailureDomains {
         };
     }
 
-    /** Orders nodes by how few of some others share their host, then their rack, then their site. */
+    /** Orders nodes by the number of the others that share their host, then their rack, then their site, the fewest first. */
     public static Comparator<Node> farthestFrom(Collection<Node> others) {
         return Comparator.<Node>comparingLong(node -> sharing(FailureDomain.HOST, node, others))
                 .thenComparingLong(node -> sharing(FailureDomain.RACK, node, others))
@@ -114,7 +114,7 @@ public final class FailureDomains {
         return neighbours(disk, others)[depth(level)];
     }
 
-    /** The same for all levels, by their {@link #depth}. */
+    /** Counts the neighbours at every level, indexed by {@link #depth}. */
     int[] neighbours(DiskId disk, Collection<DiskId> others) {
         int[] counts = new int[LEVELS];
         int[] path = domains.get(disk);
@@ -134,7 +134,7 @@ public final class FailureDomains {
         return level.ordinal();
     }
 
-    /** How the members of a kind of volume are spread in this cluster. */
+    /** Returns the placement rule for a kind of volume in this cluster. */
     public Spread spread(VolumeKind kind) {
         return within(kind.sites()).spreadHere(kind);
     }
@@ -153,8 +153,9 @@ public final class FailureDomains {
     }
 
     /**
-     * The most members of a volume that one domain may have. A code must stay readable when the domain is lost. Copies that are told where to
-     * spread must keep their write quorum, if any loss leaves it; other copies each get a domain of their own.
+     * Returns the maximum number of a volume's members in one domain. An erasure code must stay readable when the domain is lost. Replicas
+     * with an explicit level must keep their write quorum, if the scheme can keep it after any failure; other replicas each get their own
+     * domain.
      */
     private static int maxPerDomain(VolumeKind kind, FailureDomain level) {
         if (level == FailureDomain.DISK) {
@@ -167,7 +168,7 @@ public final class FailureDomains {
         };
     }
 
-    /** How many members of one volume fit on some disks if a domain of the level takes at most so many. */
+    /** Counts the members of one volume that fit on some disks, given a maximum for each domain of the level. */
     public int room(FailureDomain level, int maxPerDomain, Collection<DiskId> disks) {
         return sizes(level, disks).stream()
                 .mapToInt(size -> Math.min(maxPerDomain, size))
@@ -180,7 +181,7 @@ public final class FailureDomains {
         return sizes.values();
     }
 
-    /** Says in words what the cluster lacks for volumes of a kind; empty if it lacks nothing. Only {@link #serving} disks count. */
+    /** Describes what the cluster lacks for volumes of a kind; empty if it lacks nothing. Only {@link #serving} disks count. */
     public Optional<String> lacks(VolumeKind kind) {
         return within(kind.sites())
                 .lacksHere(kind)

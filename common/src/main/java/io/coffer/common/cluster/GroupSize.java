@@ -3,20 +3,20 @@ package io.coffer.common.cluster;
 import java.util.Collection;
 import java.util.stream.Stream;
 
-/** How many members the metadata groups of a cluster should have. Data are worth nothing without their metadata, so this follows the policies. */
+/** The target size of a cluster's metadata groups. It follows the protection policies, because data are useless without their metadata. */
 public final class GroupSize {
-    /** The fewest members with which a group goes on while one is lost. */
+    /** The smallest group that tolerates one failure. */
     public static final int FOR_ONE_LOSS = 3;
 
-    /** The fewest members with which a group goes on while two are lost. Four bear no more than three. */
+    /** The smallest group that tolerates two failures. Four members tolerate no more than three do. */
     public static final int FOR_TWO_LOSSES = 5;
 
     private GroupSize() {}
 
     /**
-     * Five where a policy bears two losses and there are five metaservers that are not being drained; three otherwise.
+     * Returns five if a policy tolerates two failures and there are five metaservers that are not being drained, and otherwise three.
      *
-     * @param configured the names of policies that count besides those in the map
+     * @param configured the names of policies that count in addition to those in the map
      */
     public static int wanted(ClusterMap map, Collection<String> configured) {
         long metaservers = map.nodes().values().stream()

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads from the options in the {@code .proto} files from which cluster version a command, field or constant may be stored. Leaders refuse commands
- * that their group's version doesn't allow, so that no member of an earlier release ever meets them; rules that store a later field ask for the
- * version themselves. See {@code docs/internals/formats/cluster-version.md}.
+ * Reads from the options in the {@code .proto} files the first cluster version in which a command, field or constant may be stored. A leader
+ * refuses commands that its group's version does not allow, so that a member of an earlier release never receives them. Rules that store a
+ * newer field check the version themselves. See {@code docs/internals/formats/cluster-version.md}.
  */
 public final class InUseFrom {
     private InUseFrom() {}
@@ -23,7 +23,7 @@ public final class InUseFrom {
         return Math.max(KnownVersions.FIRST, constant.getOptions().getExtension(ValueMessages.valueSinceVersion));
     }
 
-    /** The highest version that anything which is set in a message needs. */
+    /** Returns the highest version that any populated field of a message requires. */
     public static int of(Message message) {
         int needed = KnownVersions.FIRST;
         for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {

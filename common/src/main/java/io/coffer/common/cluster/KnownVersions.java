@@ -1,11 +1,11 @@
 package io.coffer.common.cluster;
 
 /**
- * The versions of a cluster that a program knows. A cluster version is a number that says which commands, fields and stored formats are in use; it
- * rises when an operator wants it and every node knows the next one. See {@code docs/internals/formats/cluster-version.md}.
+ * The range of cluster versions that a program supports. The cluster version determines which commands, fields and stored formats are in use.
+ * An operator raises it once every node supports the next one. See {@code docs/internals/formats/cluster-version.md}.
  */
 public record KnownVersions(int oldest, int newest) {
-    /** Of clusters that never heard of versions. */
+    /** The version of clusters that predate versioning. */
     public static final int FIRST = 1;
 
     /** The version that brings protection policies and erasure-coded volumes. */
@@ -20,10 +20,10 @@ public record KnownVersions(int oldest, int newest) {
     /** The version that brings the handling of full, damaged and moved disks. */
     public static final int DISK_FAULTS = 6;
 
-    /** Those of this program. */
+    /** The versions that this program supports. */
     public static final KnownVersions OWN = new KnownVersions(FIRST, DISK_FAULTS);
 
-    /** Those of a program that doesn't tell. */
+    /** The versions assumed for a program that reports none. */
     public static final KnownVersions UNREPORTED = new KnownVersions(FIRST, FIRST);
 
     public KnownVersions {
@@ -36,7 +36,7 @@ public record KnownVersions(int oldest, int newest) {
         return version >= oldest && version <= newest;
     }
 
-    /** For people: {@code 1}, or {@code 1 to 2}. */
+    /** Formats the range for display: {@code 1}, or {@code 1 to 2}. */
     @Override
     public String toString() {
         return oldest == newest ? Integer.toString(oldest) : oldest + " to " + newest;

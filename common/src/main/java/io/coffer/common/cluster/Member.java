@@ -7,15 +7,15 @@ import io.coffer.proto.metadata.ValueMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A slot of a volume: the disk of the node that stores the chunks of this slot's index.
+ * One slot of a volume, and the disk that stores the chunks with this slot's index.
  *
- * @param behindSinceMillis 0 when it has every chunk it should have; otherwise chunks of extents born since then may be missing
- *     until it has compared itself with the other members: 1 for a member that starts empty
- * @param previous the disk that had the slot before and keeps its chunks until this one is current: another place to read them from,
- *     under the same index; null when there is none, and always for a current member
- * @param previousComplete whether every write that the slot ever acknowledged is on one of the two
- * @param missedWrites whether such a pair of disks may still lack extents, because they were acknowledged without this slot or because one
- *     of the disks has restarted, perhaps from an image; recorded from cluster version 6 on
+ * @param behindSinceMillis 0 if the member is current; otherwise it may lack chunks of extents created since this time, until it has compared
+ *     itself with the other members; 1 for a member that starts empty
+ * @param previous the disk that held the slot before, which keeps its chunks under the same index and serves reads until this member is
+ *     current; null if there is none, and always for a current member
+ * @param previousComplete whether the two disks together have every write that the slot has acknowledged
+ * @param missedWrites whether the two disks may still lack extents, because these were acknowledged without this slot or because one of the
+ *     disks has restarted, perhaps from an image; recorded from cluster version 6 on
  */
 public record Member(
         NodeId node,
@@ -24,13 +24,13 @@ public record Member(
         @Nullable Location previous,
         boolean previousComplete,
         boolean missedWrites) {
-    /** Of a member that has nothing yet. */
+    /** Marks a member that starts empty, or that may have lost chunks of any age. */
     public static final long BEHIND_FROM_THE_START = 1;
 
-    /** Marks a member that has to compare all its extents with the others, but counts as a source of what it has. */
+    /** Marks a member that has to compare all its extents with the others, but still counts as a source for its own chunks. */
     public static final long BEHIND_AT_ANY_AGE = BEHIND_FROM_THE_START + 1;
 
-    /** A disk of a node. */
+    /** The location of a replica: a disk and its node. */
     public record Location(NodeId node, DiskId disk) {}
 
     public Member {
@@ -48,7 +48,7 @@ public record Member(
         this(node, disk, behindSinceMillis, previous, previousComplete, false);
     }
 
-    /** A member that has everything. */
+    /** Creates a current member, which has every acknowledged extent. */
     public Member(NodeId node, DiskId disk) {
         this(node, disk, 0, null, false);
     }
@@ -61,7 +61,7 @@ public record Member(
         return behindSinceMillis == 0;
     }
 
-    /** Whether it has nothing, or nothing that one may rely on. */
+    /** Whether the member is empty, or its chunks cannot be relied on. */
     public boolean isBehindFromTheStart() {
         return behindSinceMillis == BEHIND_FROM_THE_START;
     }
@@ -75,12 +75,12 @@ public record Member(
         return new Member(node, disk, behindSinceMillis, previous, previousComplete, true);
     }
 
-    /** After its disk, or the one before it, has lost something. */
+    /** The same member after its disk or its previous disk has lost chunks. */
     public Member withPreviousIncomplete() {
         return new Member(node, disk, behindSinceMillis, previous, false);
     }
 
-    /** The same member after a disk has moved to the node of this place; unchanged if it does not use that disk. */
+    /** The same member after a disk has moved to another node; unchanged if it does not use that disk. */
     public Member with(Location moved) {
         return new Member(
                 disk.equals(moved.disk()) ? moved.node() : node,
@@ -91,7 +91,7 @@ public record Member(
                 missedWrites);
     }
 
-    /** Whether it is the same slot of the same disk, however far it is. */
+    /** Whether both members are on the same disk, regardless of whether they are current. */
     public boolean isSameDisk(Member other) {
         return node.equals(other.node) && disk.equals(other.disk);
     }

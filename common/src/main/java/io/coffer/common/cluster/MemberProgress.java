@@ -3,12 +3,12 @@ package io.coffer.common.cluster;
 import io.coffer.common.id.VolumeId;
 
 /**
- * How far a member that is behind has come.
+ * The progress of a member that is catching up.
  *
- * @param copiedBytes by the comparison under way
- * @param leftBytes that it still lacks, or {@link #UNKNOWN}
+ * @param copiedBytes the bytes that the running comparison has copied
+ * @param leftBytes the bytes that are still missing, or {@link #UNKNOWN}
  */
 public record MemberProgress(VolumeId volume, int index, long copiedBytes, long leftBytes) {
-    /** Nobody has counted yet. */
+    /** The missing bytes have not been counted yet. */
     public static final long UNKNOWN = -1;
 }

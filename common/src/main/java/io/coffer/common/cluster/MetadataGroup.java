@@ -9,12 +9,12 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * A Raft group of metadata and the metaservers that should have a member of it, the one that should lead first. The group's own
- * log has the last word on who its members are; this is where callers look for it, and what membership changes work towards.
+ * A Raft group of metadata and its intended members, with the preferred leader first. The group's own log is authoritative for its membership;
+ * this entry tells callers where to find the group, and is the target of membership changes.
  *
- * @param founding whether its only member may still have to make it; afterwards nobody ever makes it again, as a second one under
- *     the same name would start empty
- * @param behind members that aren't taken in yet or lack much of the log: until they have it, they can stand in for nobody
+ * @param founding whether its only member may still have to create the group; afterwards it is never created again, because a second group
+ *     with the same id would start empty
+ * @param behind the members that have not joined yet or lack much of the log, and so cannot take over from another member
  */
 public record MetadataGroup(GroupId id, List<NodeId> members, boolean founding, List<NodeId> behind) {
     public MetadataGroup {
@@ -26,12 +26,12 @@ public record MetadataGroup(GroupId id, List<NodeId> members, boolean founding, 
         this(id, members, founding, List.of());
     }
 
-    /** A group that exists. */
+    /** A group that has already been created. */
     public MetadataGroup(GroupId id, List<NodeId> members) {
         this(id, members, false);
     }
 
-    /** The same with those of its members behind that are among some nodes. */
+    /** Returns the same group, in which exactly the members among these nodes are behind. */
     public MetadataGroup withBehind(Collection<NodeId> nodes) {
         return new MetadataGroup(
                 id, members, founding, members.stream().filter(nodes::contains).toList());

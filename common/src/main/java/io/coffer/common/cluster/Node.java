@@ -5,15 +5,15 @@ import io.coffer.common.id.NodeId;
 import io.coffer.proto.metadata.ValueMessages;
 
 /**
- * A process of the cluster.
+ * A server process of the cluster.
  *
- * @param name what people call it; unique in the cluster; empty in a cluster of one process
- * @param location failure-domain path {@code site/rack/host}
- * @param address {@code host:port} at which it serves: chunks for a dataserver, metadata for a metaserver, S3 for a gateway; empty
- *     when it shares the process of its callers
- * @param peerAddress {@code host:port} at which the other metaservers' Raft groups reach a metaserver; empty for the others
- * @param state as the leader of the system group last saw it
- * @param draining whether an operator wants it empty: it takes no new volumes, and its members move away
+ * @param name its display name, unique in the cluster; empty in a single-node deployment
+ * @param location the failure-domain path {@code site/rack/host}
+ * @param address the {@code host:port} at which it serves chunks, metadata or S3, according to its role; empty if it runs in the process of
+ *     its callers
+ * @param peerAddress the {@code host:port} of a metaserver's Raft traffic; empty for the other roles
+ * @param state its liveness, as last seen by the leader of the system group
+ * @param draining whether an operator is emptying it: it gets no new volumes, and its members move away
  */
 public record Node(
         NodeId id,
@@ -24,7 +24,7 @@ public record Node(
         String peerAddress,
         State state,
         boolean draining) {
-    /** What a process is. */
+    /** The service that a node provides. */
     public enum Role {
         DATASERVER,
         METASERVER,
@@ -48,13 +48,13 @@ public record Node(
         }
     }
 
-    /** Whether it is there. */
+    /** The liveness of a node. */
     public enum State {
         /** Its heartbeats arrive. */
         UP,
-        /** They don't; it may come back at any moment. */
+        /** Its heartbeats have stopped, but it may return at any moment. */
         DOWN,
-        /** It has been away for so long that its volumes get other members. */
+        /** It has been away for so long that its members are replaced. */
         LOST;
 
         public ValueMessages.NodeState toMessage() {
@@ -88,7 +88,7 @@ public record Node(
         return new Node(id, role, name, location, address, peerAddress, state, other);
     }
 
-    /** What to call it in messages. */
+    /** Returns its name for messages, or its id if it has no name. */
     public String label() {
         return name.isEmpty() ? id.toString() : name;
     }

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable copy of a map, in the order that a {@link HashMap} gives its keys. {@link Map#copyOf} orders the same keys differently in each
- * process, so that a simulation which goes through such a map couldn't be repeated.
+ * An immutable copy of a map with the iteration order of a {@link HashMap}. {@link Map#copyOf} orders the same keys differently in each
+ * process, which would make simulations irreproducible.
  */
 final class OrderedMap<K, V> extends AbstractMap<K, V> {
     private final Map<K, V> content;

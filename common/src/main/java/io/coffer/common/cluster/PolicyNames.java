@@ -12,24 +12,24 @@ public final class PolicyNames {
 
     private PolicyNames() {}
 
-    /** Whether a text is meant as a scheme, be it a possible one or not. No defined policy has such a name. */
+    /** Whether a text looks like a scheme, valid or not. No defined policy has such a name. */
     public static boolean isLikeScheme(String text) {
         return LIKE_SCHEME.matcher(fold(text)).matches();
     }
 
     /**
-     * The name under which {@link ClusterMap#policy} finds what somebody has typed.
+     * Converts user input to the name that {@link ClusterMap#policy} expects.
      *
-     * @throws IllegalArgumentException if the text is meant as a scheme and is none
+     * @throws IllegalArgumentException if the text looks like a scheme but is not a valid one
      */
     public static String normalize(String text) {
         return isLikeScheme(text) ? ProtectionScheme.parse(text).toString() : fold(text);
     }
 
     /**
-     * The name of a policy that an operator defines.
+     * Validates and normalizes the name of a policy that an operator defines.
      *
-     * @throws IllegalArgumentException if no policy can have it
+     * @throws IllegalArgumentException if the name is not allowed
      */
     public static String ofNewPolicy(String text) {
         if (isLikeScheme(text)) {
@@ -43,7 +43,7 @@ public final class PolicyNames {
         return fold(text);
     }
 
-    /** Whether a word is a name of four or more characters with one slip: a character more, less or changed, or two neighbours swapped. */
+    /** Whether a word differs by one typo from a name of four or more characters: a character added, omitted or changed, or two neighbours swapped. */
     public static boolean isMisspelling(String word, String name) {
         String typed = fold(word);
         if (name.length() < 4 || typed.equals(name)) {

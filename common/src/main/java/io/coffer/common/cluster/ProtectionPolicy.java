@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the data of a bucket are protected. A policy never changes once it is made.
+ * Defines how the data of a bucket are protected. A policy never changes after its creation.
  *
- * @param large the scheme of extents from {@code smallBelow} bytes on
- * @param small the scheme of shorter extents, for which a code costs more disk accesses than it saves bytes
- * @param across null for the widest failure domains of which the cluster has enough
- * @param sites outside which no byte of its objects is stored
+ * @param large the scheme for extents of at least {@code smallBelow} bytes
+ * @param small the scheme for shorter extents, for which the extra disk accesses of an erasure code outweigh the saved bytes
+ * @param across the level of failure domains to spread over; null for the widest level at which the cluster has enough domains
+ * @param sites the only sites in which its objects may be stored
  */
 public record ProtectionPolicy(
         String name,
@@ -76,7 +76,8 @@ public record ProtectionPolicy(
     }
 
     /**
-     * The kind of volume that keeps an extent as copies while no volume of its own kind takes it. Empty for extents that are copies anyway.
+     * Returns the kind of volume that temporarily replicates an extent while no erasure-coded volume can take it. Empty for extents that are
+     * replicated anyway.
      */
     public Optional<VolumeKind> standInFor(VolumeKind kind) {
         if (!(kind.scheme() instanceof ProtectionScheme.ErasureCoded coded)) {
@@ -98,7 +99,7 @@ public record ProtectionPolicy(
         return kinds;
     }
 
-    /** Whether it is the policy that a scheme's text stands for, and not one that an operator has defined. */
+    /** Whether the policy is named after a scheme, as opposed to being defined by an operator. */
     public boolean isBuiltIn() {
         return BUILT_IN.containsKey(name);
     }

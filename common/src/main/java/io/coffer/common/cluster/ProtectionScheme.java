@@ -3,7 +3,7 @@ package io.coffer.common.cluster;
 import io.coffer.proto.metadata.ValueMessages;
 import java.util.Locale;
 
-/** How an extent becomes chunks: {@code copies} whole copies, or {@code data + parity} coded pieces. */
+/** Defines how an extent is stored as chunks: as {@code copies} full replicas, or as {@code data + parity} erasure-coded pieces. */
 public sealed interface ProtectionScheme {
     int MAX_COPIES = 5;
 
@@ -22,12 +22,12 @@ public sealed interface ProtectionScheme {
     /** The number of chunks that it takes to read an extent. */
     int readQuorum();
 
-    /** The number of members that may be lost without loss of data. */
+    /** The number of member failures that the scheme tolerates without data loss. */
     default int losses() {
         return width() - readQuorum();
     }
 
-    /** Whole copies, each of the extent's length. Written {@code replica-3}. */
+    /** Full replicas, each of the extent's length. Written {@code replica-3}. */
     record Replicated(int copies) implements ProtectionScheme {
         public Replicated {
             if (copies < 1 || copies > MAX_COPIES) {
@@ -56,7 +56,7 @@ public sealed interface ProtectionScheme {
         }
     }
 
-    /** {@code data} pieces and {@code parity} pieces, each of one data-th of the extent. Written {@code ec-4+2}. */
+    /** An erasure code. Each chunk has the extent's length divided by {@code data}. Written {@code ec-4+2}. */
     record ErasureCoded(int data, int parity) implements ProtectionScheme {
         public ErasureCoded {
             if (data < 2 || parity < 1 || data + parity > 32) {
@@ -79,7 +79,7 @@ public sealed interface ProtectionScheme {
             return data;
         }
 
-        /** Copies that bear as many losses, or the most copies there can be. */
+        /** Returns the replication that tolerates as many failures, up to the maximum number of copies. */
         public Replicated asCopies() {
             return new Replicated(Math.min(parity + 1, MAX_COPIES));
         }

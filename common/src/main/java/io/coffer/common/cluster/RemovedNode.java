@@ -5,9 +5,10 @@ import io.coffer.common.id.NodeId;
 import io.coffer.proto.metadata.ValueMessages;
 
 /**
- * A node that an operator took out of the cluster for good. Its certificate may be valid for long, so everybody who checks one knows of it.
+ * A node that an operator has permanently removed. Its certificate may stay valid for a long time, so every certificate check consults these
+ * entries.
  *
- * @param removedMillis when, since 1970
+ * @param removedMillis the time of the removal, in milliseconds since 1970
  */
 public record RemovedNode(NodeId id, long removedMillis) {
     public ValueMessages.RemovedNode toMessage() {

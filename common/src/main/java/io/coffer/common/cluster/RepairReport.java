@@ -6,12 +6,12 @@ import io.coffer.proto.rpc.ChunkMessages;
 import java.util.List;
 
 /**
- * What a dataserver says about its repair.
+ * A dataserver's report on its repair.
  *
- * @param bytesPerSecond what its members have been given lately
- * @param waitingChunks single chunks that are damaged or missing and wait to be rebuilt
- * @param members those that it is working on now
- * @param counting whether it is still searching its indexes for damaged chunks, as after a start: more may wait than it says
+ * @param bytesPerSecond the recent rate at which its members were filled
+ * @param waitingChunks the number of single damaged or missing chunks that wait for repair
+ * @param members the members that are catching up now
+ * @param counting whether it is still searching its indexes for damaged chunks, as after a start, so that the count may be too low
  */
 public record RepairReport(long bytesPerSecond, int waitingChunks, List<MemberProgress> members, boolean counting) {
     /** The report of a dataserver that has nothing to do, or whose release does not report. */

@@ -1,15 +1,15 @@
 package io.coffer.common.cluster;
 
 /**
- * How whole the volumes of a cluster are.
+ * Counts the volumes of a cluster by their health.
  *
- * @param volumes all of them
- * @param healthy every member is there and has everything
- * @param degraded some members aren't, but as many as a write needs
- * @param atRisk fewer than that, but what is stored can be read
- * @param unavailable what is stored can't be read, or the disks that are absent may have the only chunks of some of it
- * @param membersBehind members that lack something
- * @param membersGone members whose node or disk isn't expected back
+ * @param volumes all volumes
+ * @param healthy volumes whose members all answer and are current
+ * @param degraded volumes that are not healthy, but have a write quorum of fully readable slots
+ * @param atRisk volumes without that quorum whose data are still readable
+ * @param unavailable volumes whose data are unreadable, or whose absent disks may have the only chunks of some extents
+ * @param membersBehind members that may lack chunks
+ * @param membersGone members whose node or disk is not expected to return
  */
 public record RepairStatus(
         int volumes, int healthy, int degraded, int atRisk, int unavailable, int membersBehind, int membersGone) {
@@ -41,8 +41,9 @@ public record RepairStatus(
     }
 
     /**
-     * Whether the map proves that every acknowledged extent of a volume can be read. Each start puts the members of its disks behind, so too few whole slots do not
-     * mean the opposite: a member that has lost nothing lacks only writes that a quorum of the others has taken.
+     * Whether the map proves that every acknowledged extent of a volume can be read. A volume can be readable with too few fully readable
+     * slots: each restart puts the members of its disks behind, but a member that has lost nothing lacks only writes that a quorum of the
+     * others has.
      */
     public static boolean isReadable(ClusterMap map, Volume volume) {
         ProtectionScheme scheme = volume.scheme();
@@ -60,7 +61,7 @@ public record RepairStatus(
         return readable + intact - mayHaveMissed >= scheme.readQuorum();
     }
 
-    /** How many slots of a volume can be read whole now. */
+    /** Counts the slots of a volume that are fully readable now. */
     static int readableSlots(ClusterMap map, Volume volume) {
         int readable = 0;
         for (Member member : volume.members()) {
@@ -69,7 +70,7 @@ public record RepairStatus(
         return readable;
     }
 
-    /** Whether everything of a slot can be read now: from its member, or with the disk before it while the two have every extent. */
+    /** Whether all chunks of a slot are readable now: from a current member, or from the two disks of a move that has missed no write. */
     private static boolean isFullyReadable(ClusterMap map, Member member) {
         return map.answers(member.location())
                 && (member.isCurrent() || hasBothDisks(map, member) && !member.missedWrites());
@@ -81,7 +82,7 @@ public record RepairStatus(
         return previous != null && member.previousComplete() && map.answers(previous);
     }
 
-    /** Whether nothing is left to do. */
+    /** Whether every volume is healthy. */
     public boolean isHealthy() {
         return healthy == volumes;
     }

@@ -5,12 +5,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The sites in which the members of some volumes must be. Its text is their names with commas between them.
+ * The sites to which the members of a volume are restricted. The text form is a comma-separated list of names.
  *
- * @param names in ascending order; none if any site will do
+ * @param names the names in ascending order; empty if any site is allowed
  */
 public record Sites(List<String> names) {
-    /** The names are stored with every volume and every stand-in. */
+    /** The names are stored with every volume and every temporarily replicated extent. */
     private static final int MAX_NAMES = 16;
 
     /** The first part of a node's location. */
@@ -49,12 +49,12 @@ public record Sites(List<String> names) {
         return isAny() || names.contains(FailureDomains.name(FailureDomain.SITE, node));
     }
 
-    /** Whether whatever is in the others is in these. */
+    /** Whether these sites include every site that the others allow. */
     public boolean include(Sites others) {
         return isAny() || !others.isAny() && names.containsAll(others.names);
     }
 
-    /** For a sentence: {@code site a}, or {@code sites a, b}. */
+    /** Formats the sites for a message: {@code site a}, or {@code sites a, b}. */
     public String inWords() {
         return (names.size() == 1 ? "site " : "sites ") + String.join(", ", names);
     }

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * How the members of one kind of volume are spread in one cluster. It has a rule, which is that all are in the kind's sites and no domain of
- * one level has more than so many, and a preference among the placements that keep the rule. Immutable.
+ * The placement rule for one kind of volume in one cluster: all members are in the kind's sites, and no failure domain of one level has more
+ * than a maximum number of them. Among the placements that satisfy the rule, less crowded ones are preferred. Immutable.
  *
- * <p>Domains are nested and the cost of a member only rises with its neighbours. Therefore a choice of one least crowded disk after the other
- * never runs into a dead end and ends with the best placement, whichever disk it begins with (the placements are the bases of a laminar matroid).
+ * <p>Domains are nested, and the cost of a member only rises with its neighbours. Greedily choosing the least crowded disk therefore never
+ * reaches a dead end and yields the best placement, whichever disk comes first (the placements are the bases of a laminar matroid).
  */
 public final class Spread {
     /** More than the members of any volume, so that one neighbour at a level outweighs all at the levels that matter less. */
@@ -25,7 +25,7 @@ public final class Spread {
     /** The levels in the order in which it matters to spread over them. */
     private final List<FailureDomain> priorities;
 
-    /** @param widest the widest level at which the cluster can bear the loss of a domain; wider ones matter least */
+    /** @param widest the widest level at which the cluster can tolerate the failure of a domain; wider levels matter least */
     Spread(FailureDomains domains, FailureDomain level, int maxPerDomain, FailureDomain widest) {
         this.domains = domains;
         this.level = level;
@@ -36,7 +36,7 @@ public final class Spread {
                 .toList();
     }
 
-    /** How many volumes of a cluster break the rule of their kind, because nodes were relocated or the cluster has grown. */
+    /** Counts the volumes that violate the rule of their kind, because nodes were relocated or the cluster has grown. */
     public static int crowdedVolumes(ClusterMap map) {
         FailureDomains domains = new FailureDomains(map);
         Map<VolumeKind, Spread> spreads = new HashMap<>();
@@ -52,7 +52,7 @@ public final class Spread {
         return level;
     }
 
-    /** The most members of a volume that one domain of that level may have. */
+    /** The maximum number of a volume's members in one domain of that level. */
     public int maxPerDomain() {
         return maxPerDomain;
     }
@@ -67,7 +67,7 @@ public final class Spread {
         return isInside(disk) && !others.contains(disk) && domains.neighbours(level, disk, others) < maxPerDomain;
     }
 
-    /** Whether the members of a volume keep the rule. */
+    /** Whether the members of a volume satisfy the rule. */
     public boolean isSatisfiedBy(Collection<DiskId> members) {
         return members.stream()
                 .allMatch(disk -> isInside(disk) && domains.neighbours(level, disk, members) <= maxPerDomain);
@@ -78,7 +78,7 @@ public final class Spread {
         return domains.neighbours(level, one, List.of(other)) > 0;
     }
 
-    /** How close a disk is to the other members of a volume. Less is better; only the order of the values means something. */
+    /** Scores how close a disk is to the other members of a volume. Lower is better; only the order of the scores is meaningful. */
     public long crowding(DiskId disk, Collection<DiskId> others) {
         int[] neighbours = domains.neighbours(disk, others);
         long crowding = 0;

@@ -6,21 +6,21 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A member of a volume that something has to happen to before the volume is as it should be.
+ * A member that keeps its volume from being healthy, because it is behind or does not answer.
  *
  * @param index its slot
- * @param spare of its volume, see {@link Exposure}
+ * @param spare the further failures that its volume tolerates, see {@link Exposure}
  */
 public record UnsettledMember(VolumeId volume, int index, Member member, State state, int spare) {
-    /** What is the matter with it. */
+    /** The reason why the member is not healthy. */
     public enum State {
-        /** Its node or disk isn't expected back: the slot waits for another disk. */
+        /** Its node or disk is not expected to return, so the slot waits for another disk. */
         GONE,
-        /** Its node doesn't answer; it may come back at any moment. */
+        /** Its node does not answer, but may return at any moment. */
         AWAY,
-        /** It is there and starts from nothing: everything of the slot is being copied to it. */
+        /** It answers and started empty. All chunks of the slot are being copied to it. */
         REBUILDING,
-        /** It is there and misses what was written while it was not: that is being copied to it. */
+        /** It answers and is fetching the writes that it has missed. */
         CATCHING_UP
     }
 
@@ -29,7 +29,7 @@ public record UnsettledMember(VolumeId volume, int index, Member member, State s
             .thenComparing(UnsettledMember::volume)
             .thenComparingInt(UnsettledMember::index);
 
-    /** All of a map, those of the most exposed volumes first. */
+    /** Lists all such members of a map, those of the volumes with the least redundancy first. */
     public static List<UnsettledMember> of(ClusterMap map) {
         List<UnsettledMember> unsettled = new ArrayList<>();
         for (Volume volume : map.volumes().values()) {

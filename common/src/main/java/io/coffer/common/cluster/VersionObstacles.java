@@ -7,22 +7,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Which nodes keep a cluster from a version. Removed ones don't count. */
+/** Finds the nodes that prevent raising the cluster version. Removed nodes do not count. */
 public final class VersionObstacles {
     private VersionObstacles() {}
 
     /**
-     * A phrase for each of them; none when all know the version.
+     * Returns a phrase for each such node; none if all nodes support the version.
      *
-     * @param known what the nodes say that were heard lately by the leader of the system group; none if that leader knows of no versions
+     * @param known the versions that nodes have recently reported to the leader of the system group; empty if that leader predates versioning
      */
     public static List<String> of(ClusterMap map, Map<NodeId, KnownVersions> known, int version) {
         return of(map, known, version, false);
     }
 
     /**
-     * The same without the dataservers that are away and silent. They keep no metadata, and one that returns with a release that does not know the
-     * version ends itself.
+     * Like {@link #of}, but ignores dataservers that are away and have not reported. They store no metadata, and one that returns with a
+     * release that does not support the version exits.
      */
     public static List<String> ignoringAwayDataservers(ClusterMap map, Map<NodeId, KnownVersions> known, int version) {
         return of(map, known, version, true);

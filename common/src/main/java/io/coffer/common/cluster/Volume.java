@@ -6,11 +6,11 @@ import io.coffer.proto.metadata.ValueMessages;
 import java.util.List;
 
 /**
- * A placement group.
+ * A placement group: a protection scheme and an ordered list of members.
  *
- * @param policy the protection policy it was made for; a policy's volumes all have its scheme
- * @param epoch rises with every change of members or state; every chunk write carries it, so that a stale map is noticed
- * @param members ordered; a member's position is the index of the chunks it stores
+ * @param epoch rises with every change of members or state; every chunk write carries it, so that a stale map is detected
+ * @param policy the {@link VolumeKind} that it was created for, as text; all volumes of a kind have the same scheme
+ * @param members a member's position is the index of the chunks that it stores
  */
 public record Volume(
         VolumeId id, long epoch, String policy, ProtectionScheme scheme, State state, List<Member> members) {

@@ -3,11 +3,11 @@ package io.coffer.common.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a volume promises: a scheme, the failure domains over which its members are spread, and the sites that they stay in. Policies that ask for
- * the same kind share its volumes. Its text, such as {@code replica-3}, {@code ec-8+3/rack} or {@code ec-8+3/rack@bonn,oslo}, is what
- * {@link Volume#policy} holds.
+ * The protection that a volume provides: a scheme, the failure domains over which its members are spread, and the sites that they stay in.
+ * Policies that need the same kind share its volumes. {@link Volume#policy} holds the text form, such as {@code replica-3},
+ * {@code ec-8+3/rack} or {@code ec-8+3/rack@bonn,oslo}.
  *
- * @param across null for the widest domains of which the cluster has enough
+ * @param across null for the widest level at which the cluster has enough domains
  */
 public record VolumeKind(ProtectionScheme scheme, @Nullable FailureDomain across, Sites sites) {
     /** Spread as widely as the cluster allows. */
@@ -21,9 +21,9 @@ public record VolumeKind(ProtectionScheme scheme, @Nullable FailureDomain across
     }
 
     /**
-     * Reads what {@link #toString} wrote.
+     * Parses the output of {@link #toString}.
      *
-     * @throws IllegalArgumentException if the text is no kind
+     * @throws IllegalArgumentException if the text is not a kind
      */
     public static VolumeKind parse(String text) {
         return placedAs(text, ProtectionScheme.parse(text.split("[/@]", 2)[0]));

@@ -19,12 +19,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Chooses disks for members of volumes. Among the disks that are allowed and not overloaded it takes the one that is farthest from the other
- * members, then the least used for its size, then the one that shares the fewest volumes with them: the more disks a lost one shares volumes with,
- * the more take part in its repair. It counts the memberships that it is told of.
+ * Chooses disks for volume members. Among the allowed disks that are not overloaded, it prefers the one farthest from the other members, then
+ * the least used for its size, then the one that shares the fewest volumes with them. The last criterion spreads the repair of a lost disk
+ * over more disks. Usage consists of the memberships passed to {@link #count}.
  */
 public final class DiskChoice {
-    /** Sizes count in so many steps of the largest disk, so that disks of nearly the same size are equals. */
+    /** Sizes are rounded to this many steps of the largest disk, so that disks of nearly the same size have equal weight. */
     private static final int SIZE_STEPS = 16;
 
     /** A disk is overloaded with this many times its share of the members, and {@link #OVERLOAD_SLACK} more. */
@@ -47,7 +47,7 @@ public final class DiskChoice {
         this(map, Sites.ANY);
     }
 
-    /** A choice for which only the disks of some sites exist, so that shares are those of these disks. */
+    /** Considers only the disks of some sites, so that shares are computed among these. */
     DiskChoice(ClusterMap map, Sites sites) {
         this.domains = new FailureDomains(map);
         this.usable = map.disks().values().stream()
@@ -71,7 +71,7 @@ public final class DiskChoice {
                 && sites.include(node);
     }
 
-    /** The disks that new members may be on. */
+    /** The disks that may receive new members. */
     public List<Disk> usable() {
         return usable;
     }
@@ -80,17 +80,17 @@ public final class DiskChoice {
         return spreads.computeIfAbsent(kind, domains::spread);
     }
 
-    /** How many of the members it was told of are on a disk. */
+    /** Returns the number of counted members on a disk. */
     public int memberships(DiskId disk) {
         return memberships.getOrDefault(disk, 0);
     }
 
-    /** The part of so many members that a usable disk gets if all get them by their size. */
+    /** Returns a usable disk's share of a number of members, in proportion to its size. */
     double share(DiskId disk, long members) {
         return (double) (members * weights.getOrDefault(disk, 0)) / allWeights;
     }
 
-    /** Whether a disk has far more than its share. Such a disk comes last, or a small domain would be in every volume and limit them all. */
+    /** Whether a disk has far more than its share. Such a disk is chosen last; otherwise a small domain would be in every volume and limit them all. */
     public boolean isOverloaded(DiskId disk) {
         return memberships(disk) >= OVERLOAD * share(disk, usableMemberships) + OVERLOAD_SLACK;
     }
@@ -101,7 +101,7 @@ public final class DiskChoice {
         }
     }
 
-    /** Counts one disk more beside the others of a volume. */
+    /** Counts a disk as a further member of a volume with these members. */
     public void count(DiskId disk, List<Member> members) {
         memberships.merge(disk, 1, Integer::sum);
         usableMemberships += weights.containsKey(disk) ? 1 : 0;
@@ -113,10 +113,10 @@ public final class DiskChoice {
     }
 
     /**
-     * The best disk for one more member of a volume that keeps the rule of its kind.
+     * Returns the best disk for a further member of a volume that satisfies the rule of its kind.
      *
      * @param chosen the disks of the other members
-     * @param allowed false for disks that mustn't be it
+     * @param allowed false for disks that must not be chosen
      * @return empty if no disk is far enough from the others
      */
     public Optional<Disk> next(VolumeKind kind, Collection<DiskId> chosen, Predicate<Disk> allowed) {
@@ -124,7 +124,7 @@ public final class DiskChoice {
         return best(spread, chosen, allowed.and(disk -> spread.admits(disk.id(), chosen)));
     }
 
-    /** The best of the allowed disks beside those that are chosen. It is never outside the kind's sites; the caller sees to the rest of the rule. */
+    /** Returns the best allowed disk to join the chosen ones. It is always in the kind's sites; the caller must enforce the rest of the rule. */
     public Optional<Disk> best(Spread spread, Collection<DiskId> chosen, Predicate<Disk> allowed) {
         return usable.stream()
                 .filter(disk -> spread.isInside(disk.id()) && allowed.test(disk))

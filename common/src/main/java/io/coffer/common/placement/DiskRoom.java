@@ -13,7 +13,7 @@ import java.util.Map;
  * derived from the used bytes, which may include other files. Members that are being filled count with their whole size.
  */
 public final class DiskRoom {
-    /** A disk has ample room if one part in so many stays free. */
+    /** A disk has ample room if its size divided by this number stays free. */
     private static final int AMPLE_FRACTION = 10;
 
     private final ClusterMap map;
@@ -40,7 +40,7 @@ public final class DiskRoom {
         return disk == null ? 0 : (disk.totalBytes() - disk.freeBytes()) / members.getOrDefault(id, 1);
     }
 
-    /** The size of each member of a volume: the least mean among its disks, which other files distort least. Empty members tell nothing. */
+    /** Estimates the size of a volume's members as the lowest mean among its disks, which other files distort least. Empty members are ignored. */
     public long memberBytes(Volume volume) {
         return volume.members().stream()
                 .filter(member -> !map.isGone(member.location()))
@@ -50,18 +50,18 @@ public final class DiskRoom {
                 .orElse(0);
     }
 
-    /** Notes that a disk is going to receive so many bytes. */
+    /** Reserves space for bytes that a disk is going to receive. */
     public void reserve(DiskId disk, long bytes) {
         reserved.merge(disk, bytes, Long::sum);
     }
 
-    /** Whether a disk can take so many more bytes without becoming nearly full. */
+    /** Whether a disk can take these additional bytes without becoming nearly full. */
     public boolean fits(Disk disk, long bytes) {
         return !disk.withReport(disk.state(), disk.totalBytes(), left(disk, bytes))
                 .isNearlyFull();
     }
 
-    /** Whether a tenth of a disk stays free after so many more bytes. */
+    /** Whether a tenth of a disk stays free after these additional bytes. */
     public boolean isAmple(Disk disk, long bytes) {
         return left(disk, bytes) >= disk.totalBytes() / AMPLE_FRACTION;
     }

@@ -19,23 +19,23 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Which volumes of a kind are still needed, so that every disk has its share of them: a pure function of the cluster map. Volumes are
- * only ever added; a new disk gets volumes of its own, together with the least used of the others.
+ * Plans the volumes of a kind that have to be created so that every disk has its share: a pure function of the cluster map. The plan only adds
+ * volumes. A new disk gets new volumes, which it shares with the least used of the other disks.
  *
- * <p>One full member keeps a volume from taking writes. So new volumes are made only of disks with room, and a disk with room gets another
- * volume when each of its own has a nearly full member.
+ * <p>One full member prevents writes to its volume. New volumes therefore use only disks with room, and a disk with room gets another volume
+ * when each of its volumes has a nearly full member.
  */
 public final class VolumePlan {
-    /** Enough for writers not to queue behind one another where there are few disks. */
+    /** Enough volumes that writers do not queue behind one another when there are few disks. */
     private static final int MIN_VOLUMES = 4;
 
-    /** Memberships that a disk should have in volumes of width 1; more of them where volumes are wider. */
+    /** The replicated volumes for each disk. A disk is a member of this number times the width. */
     private static final int VOLUMES_PER_DISK = 2;
 
-    /** Memberships that a disk should have in coded volumes, however wide they are: each is a file that is open and has to be synced. */
+    /** The target number of coded members on a disk, regardless of the width. Each is an open file that has to be synced. */
     private static final int CODED_MEMBERS_PER_DISK = 8;
 
-    /** The group numbers volumes by itself. */
+    /** A placeholder: the system group assigns the ids of volumes. */
     private static final VolumeId UNNUMBERED = new VolumeId(1);
 
     private final ClusterMap map;
@@ -70,7 +70,7 @@ public final class VolumePlan {
         }
     }
 
-    /** The volumes to create, in order, at most so many; none while too few disks have room for one. */
+    /** Returns the volumes to create, in order and up to the limit; none while too few disks have room for one. */
     public static List<Volume> missing(ClusterMap map, VolumeKind kind, int limit) {
         return new VolumePlan(map, kind).missing(limit);
     }
@@ -112,7 +112,7 @@ public final class VolumePlan {
         return choice.memberships(disk) < Math.max(1, isCoded() ? share / 2 : share);
     }
 
-    /** The least used of the disks that may begin a volume, and the allowed ones that go best with it. Disks with ample room come first. */
+    /** Builds a volume from the least used disk that may begin one, and the allowed disks that suit it best. Disks with ample room come first. */
     private Optional<Volume> next(Predicate<Disk> mayBegin, Predicate<Disk> allowed) {
         List<DiskId> chosen = new ArrayList<>();
         List<Member> members = new ArrayList<>();
@@ -126,7 +126,7 @@ public final class VolumePlan {
             chosen.add(disk.get().id());
             members.add(new Member(disk.get().node(), disk.get().id()));
         }
-        // Writers take turns by the first member.
+        // Writers rotate over the volumes by their first members.
         members.sort(Comparator.comparingInt(member -> firsts.getOrDefault(member.disk(), 0)));
         return Optional.of(new Volume(UNNUMBERED, 1, kind.toString(), kind.scheme(), Volume.State.OPEN, members));
     }

@@ -1,4 +1,4 @@
-/** Pure choice of the disks that new volumes and new members go to. */
+/** Placement: pure functions that choose the disks for new volumes and new members. */
 @NullMarked
 package io.coffer.common.placement;
 

@@ -9,13 +9,13 @@ import io.coffer.common.id.ExtentId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A place that may have a volume's chunks, under a member's index. */
+/** A replica location that may have a volume's chunks of one slot: the slot's member, or its previous disk. */
 public record ChunkSource(int index, Member.Location location) {
     public ChunkAddress chunk(Volume volume, ExtentId extent) {
         return new ChunkAddress(location.disk(), volume.id(), volume.epoch(), extent, index);
     }
 
-    /** Where else a member's chunks may be: on the other members, and on disks that had slots before. */
+    /** Lists the sources for a member: the other members, followed by the previous disks of all moving slots. */
     public static List<ChunkSource> of(Volume volume, int index) {
         List<ChunkSource> sources = new ArrayList<>();
         List<ChunkSource> previous = new ArrayList<>();
@@ -32,18 +32,18 @@ public record ChunkSource(int index, Member.Location location) {
         return sources;
     }
 
-    /** Whether its node and disk work, as far as the map says. */
+    /** Whether the map shows that its node is up and its disk has not failed. */
     public boolean isLive(ClusterMap map) {
         return map.answers(location);
     }
 
-    /** Whether its node has been away for so long that nobody waits for it. */
+    /** Whether its node has been away for so long that repair no longer waits for it. */
     public boolean isLost(ClusterMap map) {
         Node node = map.nodes().get(location.node());
         return node == null || node.state() == Node.State.LOST;
     }
 
-    /** Whether it counts as having everything. */
+    /** Whether it is a current member, which has every acknowledged extent. */
     public boolean isCurrent(Volume volume) {
         Member member = volume.members().get(index);
         return member.location().equals(location) && member.isCurrent();

@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds what holds repair up, and says it in sentences that name the next step. */
+/** Finds the conditions that block repair, and describes each in a sentence that names the operator's next step. */
 final class Obstacles {
-    /** Nodes or disks that one sentence names. */
+    /** The maximum number of nodes or disks that one sentence names. */
     private static final int MAX_NAMES = 5;
 
     private Obstacles() {}
@@ -70,8 +70,8 @@ final class Obstacles {
     }
 
     /**
-     * The disks without which no member of a volume can become current. Where none is current, a comparison needs a slot of every write quorum, or an
-     * operator's word that the disks that are gone will not return.
+     * Returns the disks without which no member of a volume can become current. If none is current, a comparison must cover every write
+     * quorum, or an operator must declare the gone disks lost.
      */
     private static Stream<Member.Location> awaitedDisks(ClusterMap map, Volume volume) {
         List<Member> left = volume.members().stream()
@@ -88,7 +88,7 @@ final class Obstacles {
                 .filter(location -> map.isGone(location) && !map.isAbandoned(location));
     }
 
-    /** A previous place has chunks even if it is not known to be complete, as after a second move. */
+    /** A previous disk has chunks even if it is not known to be complete, as after a second move. */
     private static boolean hasChunks(ClusterMap map, Member member) {
         Member.Location previous = member.previous();
         return !member.isBehindFromTheStart() || previous != null && !map.isGone(previous);
@@ -131,8 +131,8 @@ final class Obstacles {
     }
 
     /**
-     * Names volumes that could be rebuilt if they had a disk. A gone member gets one within seconds if there is one, except that disks take only
-     * so many new members at a time. So while others are being rebuilt, a volume only counts if no disk could ever take it.
+     * Reports volumes that could be rebuilt if they had a disk. A gone member gets an available disk within seconds, but each disk accepts
+     * only a few new members at a time. While other members are being rebuilt, a volume therefore counts only if no disk could ever take it.
      */
     private static Optional<String> withoutDisk(ClusterMap map, List<UnsettledMember> unsettled) {
         List<Disk> usable = map.disks().values().stream()

@@ -11,17 +11,17 @@ import java.util.OptionalLong;
 import java.util.StringJoiner;
 
 /**
- * What repair has left to do in the whole cluster, and when it will end. Bytes are those of chunks, so a member of a coded volume counts with
- * its share of the extents.
+ * The remaining repair work of the whole cluster, and its expected end. Bytes are chunk bytes, so a member of a coded volume counts with its
+ * share of the extents.
  *
- * @param members that are behind, away or gone
- * @param leftBytes what these members lack, counted or estimated; without the uncounted ones
- * @param uncountedMembers members of which nobody can say yet how much they lack
- * @param bytesPerSecond what all dataservers together have rebuilt lately
- * @param secondsLeft until every member has everything; empty if that is unknown. Coding the stand-ins comes on top
- * @param waitingChunks single chunks that are damaged or missing
+ * @param members the number of members that are behind, away or gone
+ * @param leftBytes the bytes that these members lack, counted or estimated, excluding the uncounted members
+ * @param uncountedMembers the members whose missing bytes are not known yet
+ * @param bytesPerSecond the recent repair rate of all dataservers together
+ * @param secondsLeft the time until every member is current, excluding the conversion of temporarily replicated extents; empty if unknown
+ * @param waitingChunks the number of single damaged or missing chunks
  * @param chunksUnknown whether more single chunks may wait than were counted
- * @param obstacles a sentence for each thing that holds repair up
+ * @param obstacles a sentence for each condition that blocks repair
  */
 public record RepairOutlook(
         int members,
@@ -34,12 +34,12 @@ public record RepairOutlook(
         StandInBacklog standIns,
         List<String> obstacles) {
 
-    /** Where repair stands, in one word. */
+    /** The overall state of repair. */
     public enum State {
-        /** No member lacks anything, and no chunk or stand-in waits. */
+        /** Every member is current, and no chunk or temporarily replicated extent waits. */
         DONE,
         RUNNING,
-        /** Some of the work cannot go on. The rest does. */
+        /** Some of the work is blocked. The rest continues. */
         HELD_UP
     }
 
@@ -47,7 +47,7 @@ public record RepairOutlook(
         obstacles = List.copyOf(obstacles);
     }
 
-    /** @param disks what the dataservers that answer say about their disks */
+    /** @param disks the disk statuses of the dataservers that answer */
     public static RepairOutlook of(ClusterMap map, List<DiskStatus> disks, StandInBacklog standIns) {
         List<UnsettledMember> unsettled = UnsettledMember.of(map);
         Workload work = new Workload(map, disks, unsettled);
@@ -70,9 +70,9 @@ public record RepairOutlook(
     }
 
     /**
-     * The same while the number of waiting chunks is unknown.
+     * Returns the same outlook with the number of waiting chunks marked as unknown.
      *
-     * @param silent the dataservers that do not answer; the others may only be counting
+     * @param silent the dataservers that do not answer; empty if some are only still counting
      */
     public RepairOutlook withUnknownChunks(List<Node> silent) {
         List<String> all = new ArrayList<>(obstacles);
@@ -92,7 +92,7 @@ public record RepairOutlook(
                 : State.RUNNING;
     }
 
-    /** All of it in one line, for the log. */
+    /** Summarizes the outlook in one line, for the log. */
     public String describe() {
         StringJoiner line = new StringJoiner("; ").setEmptyValue("nothing is left to do");
         if (members > 0) {

@@ -3,9 +3,9 @@ package io.coffer.common.repair;
 import io.coffer.common.metadata.standin.StandInsReply;
 
 /**
- * The stand-ins that wait to be coded, in all bucket groups together.
+ * The temporarily replicated extents (stand-ins) of all bucket groups that wait to be erasure-coded.
  *
- * @param silentGroups bucket groups that did not answer, whose stand-ins are not counted
+ * @param silentGroups the number of bucket groups that did not answer, whose extents are not counted
  */
 public record StandInBacklog(long waiting, long bytes, int silentGroups) {
     public static final StandInBacklog NONE = new StandInBacklog(0, 0, 0);

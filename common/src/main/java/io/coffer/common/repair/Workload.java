@@ -17,11 +17,11 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
- * How many bytes the unsettled members lack, and how long that takes at the dataservers' present rates.
+ * Estimates the bytes that the unsettled members lack, and the time to repair them at the dataservers' present rates.
  *
- * <p>A dataserver counts what a member lacks when that member's turn comes. Until then, a member that starts empty is taken to be as large
- * as the average member on the disks of its volume's complete members. That may be far off for one volume, but the errors cancel out over the
- * volumes of a lost disk. What a member has missed while it was away cannot be estimated.
+ * <p>A dataserver counts a member's missing bytes when it starts that member's comparison. Until then, a member that starts empty is assumed
+ * to be as large as the average member on the disks of its volume's current members. That may be far off for one volume, but the errors cancel
+ * out over the volumes of a lost disk. The writes that a member has missed while it was away cannot be estimated.
  */
 final class Workload {
     private record Slot(VolumeId volume, int index) {}
@@ -31,7 +31,7 @@ final class Workload {
     private final Map<DiskId, Integer> membersOnDisk = new HashMap<>();
     private final Map<NodeId, Long> rates = new HashMap<>();
 
-    /** What the members of each node lack. Members that wait for a disk belong to no node yet. */
+    /** The missing bytes of each node's members. Members that wait for a disk belong to no node yet. */
     private final Map<NodeId, Long> leftOnNode = new HashMap<>();
 
     private long leftBytes;
@@ -99,7 +99,7 @@ final class Workload {
         return rates.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Nodes work side by side, so the slowest decides, unless all together need longer for the members that still wait for a disk. */
+    /** Nodes repair in parallel, so the slowest one decides, unless the total takes longer because of members that still wait for a disk. */
     OptionalLong secondsLeft() {
         if (uncounted > 0 || (leftBytes > 0 && bytesPerSecond() == 0)) {
             return OptionalLong.empty();

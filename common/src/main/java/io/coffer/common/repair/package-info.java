@@ -1,4 +1,4 @@
-/** How far the repair of the whole cluster is, when it will end, and what holds it up; pure, from the map and what dataservers report. */
+/** The rules that decide whether a volume member is complete, and the progress, expected end and obstacles of the cluster's repair. Pure functions. */
 @NullMarked
 package io.coffer.common.repair;
 

@@ -4,15 +4,15 @@ import io.coffer.common.time.Ticker;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Bytes that time pays for. What was used beyond is paid back first. Thread-safe. */
+/** A token bucket that limits bytes per second. A caller may overdraw it, and the deficit is refilled first. Thread-safe. */
 final class Bandwidth {
-    /** Time that passed unused is worth no more than this. */
+    /** The bucket holds at most the bytes of this much idle time. */
     private static final Duration MAX_BURST = Duration.ofMillis(250);
 
     private final long bytesPerSecond;
     private final Ticker ticker;
 
-    /** Guarded by this, as is the next. */
+    /** Guarded by this, as is {@code bytes}. */
     private long refilledNanos;
 
     private double bytes;
@@ -31,7 +31,7 @@ final class Bandwidth {
         return (double) bytesPerSecond * nanos / TimeUnit.SECONDS.toNanos(1);
     }
 
-    /** What may be used now; not positive while something is owed. */
+    /** Returns the bytes that may be used now; zero or less while there is a deficit. */
     synchronized long available() {
         long now = ticker.nanos();
         bytes = Math.min(bytes + bytesIn(now - refilledNanos), Math.max(1, bytesIn(MAX_BURST.toNanos())));
@@ -43,7 +43,7 @@ final class Bandwidth {
         bytes -= used;
     }
 
-    /** How long until something is available. */
+    /** Returns the time until at least one byte is available. */
     synchronized Duration untilAvailable() {
         double deficit = 1 - bytes;
         return deficit <= 0

@@ -17,19 +17,21 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The members of this node that are behind, and whose turn it is: those of the most exposed volumes first, and on disks where nobody copies
- * yet. Who takes one has it alone. Where there are several disks, none gets more members at a time than it leaves to the others: one that
- * hangs would keep all who copy. Thread-safe.
+ * Schedules this node's members that are behind. Members of the volumes with the least redundancy come first, and disks without a running
+ * comparison are preferred. Each member is taken by one worker at a time.
+ *
+ * <p>On a node with several disks, a disk gets a further worker only if at least as many workers stay free as it then occupies. Otherwise one
+ * hung disk could block all workers. Thread-safe.
  */
 final class BehindMembers {
     private final NodeId node;
     private final Ticker ticker;
     private final int atATime;
 
-    /** Where each member is that somebody has taken; guarded by this, as is the next. */
+    /** The disk of each member that a worker has taken. Guarded by this, as are the other maps. */
     private final Map<Slot, DiskId> taken = new HashMap<>();
 
-    /** When a member that was given back may be taken again. */
+    /** The earliest time at which a released member may be taken again. */
     private final Map<Slot, Long> retryNanos = new HashMap<>();
 
     /** Why each member stayed behind at the last attempt. */
@@ -37,19 +39,19 @@ final class BehindMembers {
 
     private final Map<Slot, UnreadableExtents> unreadable = new HashMap<>();
 
-    /** A member's place in the cluster map. */
+    /** Identifies a member by its volume and index. */
     record Slot(VolumeId volume, int index) {}
 
     private record Candidate(Slot slot, DiskId disk, int spare, boolean fromTheStart) {}
 
-    /** @param atATime members that may be taken */
+    /** @param atATime the number of workers */
     BehindMembers(NodeId node, Ticker ticker, int atATime) {
         this.atATime = atATime;
         this.node = node;
         this.ticker = ticker;
     }
 
-    /** How many there are, by the map. */
+    /** Counts this node's members that are behind in the map. */
     int count(ClusterMap map) {
         int waiting = 0;
         for (Volume volume : map.volumes().values()) {
@@ -90,17 +92,17 @@ final class BehindMembers {
         retryNanos.put(slot, ticker.nanos() + pause.toNanos());
     }
 
-    /** Whether something else is in a member's way than at the last attempt: a disk can be missing for days. */
+    /** Records an obstacle and returns whether it differs from the last one. A disk can be missing for days, and is logged only once. */
     synchronized boolean isNewObstacle(Slot slot, String obstacle) {
         return !obstacle.equals(obstacles.put(slot, obstacle));
     }
 
-    /** What the attempts of a member could not read; only for the thread that has taken it. */
+    /** Returns the extents that a member's attempts could not read. Only the worker that has taken the member may use them. */
     synchronized UnreadableExtents unreadable(Slot slot) {
         return unreadable.computeIfAbsent(slot, any -> new UnreadableExtents(ticker));
     }
 
-    /** The member has everything. */
+    /** Forgets the failed attempts of a member that has caught up. */
     synchronized void forget(Slot slot) {
         unreadable.remove(slot);
 

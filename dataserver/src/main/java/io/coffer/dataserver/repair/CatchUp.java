@@ -20,15 +20,17 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Brings members of this node that are behind up to what the others have, one after the other. Several of these work side by side. What one
- * can't finish now is tried again. Steps are for one thread; {@link #progress} for any.
+ * A worker that catches up this node's members that are behind, one at a time. It runs a {@link Comparison}, lets {@link Completeness} judge
+ * the findings, and submits {@link MemberCaughtUp}. An attempt that fails is retried later.
+ *
+ * <p>Several workers run in parallel. One thread calls {@link #step}; any thread may call {@link #progress}.
  */
 final class CatchUp implements RepairStep {
     private static final Logger LOG = LoggerFactory.getLogger(CatchUp.class);
 
     private static final Duration RETRY = Duration.ofSeconds(5);
 
-    /** Between looks when nothing is behind, and until the map knows that a member has everything. */
+    /** The poll interval while no member is behind, and the time allowed for the map to show that a member has caught up. */
     private static final Duration IDLE = Duration.ofSeconds(1);
 
     private final RepairContext context;
@@ -48,7 +50,7 @@ final class CatchUp implements RepairStep {
         this.tally = tally;
     }
 
-    /** What is being brought up now, or null. */
+    /** Returns the progress of the running comparison, or null if there is none. */
     @Nullable
     MemberProgress progress() {
         return progress;
@@ -64,7 +66,7 @@ final class CatchUp implements RepairStep {
             postpone(e.getMessage());
             return hasBegun ? Duration.ZERO : RETRY;
         } catch (RefusedException e) {
-            // The volume has changed: what it is now decides what to do.
+            // If the volume has changed, the next attempt starts from its new state.
             boolean changed = e.refusal() == Refusal.STALE_EPOCH || e.refusal() == Refusal.NO_SUCH_VOLUME;
             if (!changed) {
                 LOG.warn("catching up was refused: {}", e.getMessage());
@@ -83,7 +85,8 @@ final class CatchUp implements RepairStep {
         }
         BehindMembers.Slot taken = next.get();
         slot = taken;
-        // The marks and the members at one moment: what is missed from here on refuses the end of this comparison.
+        // One query reads the marks and the members. A write that is missed later adds a mark, which refuses the
+        // result.
         MarksReply start = context.group().ask(new GetMemberMarks(taken.volume(), taken.index()));
         Member mine = start.volume().members().get(taken.index());
         if (mine.isCurrent() || !mine.node().equals(context.node())) {
@@ -151,7 +154,7 @@ final class CatchUp implements RepairStep {
         context.group()
                 .tell(new MemberCaughtUp(
                         volume.id(), now.index(), volume.epoch(), done.marks(), sequence, done.sourceSetbacks()));
-        // After each start all members are compared, and nearly all of them lack nothing.
+        // After a restart every member is compared, and nearly all of them lack nothing.
         LOG.atLevel(now.copiedBytes() > 0 ? Level.INFO : Level.DEBUG)
                 .log(
                         "member {} of volume {} has everything, {} bytes of it copied now",

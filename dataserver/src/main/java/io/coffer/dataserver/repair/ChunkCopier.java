@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Writes chunks to this node for repair, and copies them from places that have the same bytes. Runs on the caller's thread and blocks. Thread-safe. */
+/** Writes repaired chunks to this node's disks, and copies chunks from sources that have the same bytes. Calls block. Thread-safe. */
 final class ChunkCopier {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkCopier.class);
 
@@ -43,7 +43,7 @@ final class ChunkCopier {
     private final ChunkStores stores;
     private final BufferPool pieces;
 
-    /** @param pieces one for each copy that is under way */
+    /** @param pieces provides one buffer for each concurrent copy */
     ChunkCopier(OwnChunks own, ChunkStores stores, BufferPool pieces) {
         this.own = own;
         this.stores = stores;
@@ -52,21 +52,21 @@ final class ChunkCopier {
 
     /** How a copy ended. */
     enum Result {
-        /** It is durable here. */
+        /** The chunk is durable on the local disk. */
         COPIED,
         /** The source has no such chunk. */
         ABSENT,
-        /** It cannot be copied or rebuilt now, but it was never acknowledged or is being deleted: see {@link Completeness#isNotOwed}. */
+        /** The chunk is unreadable, but its extent was never acknowledged or is being deleted: see {@link Completeness#isNotOwed}. */
         NOT_OWED,
-        /** The same by a weaker proof, which counts only if the chunk stays unreadable: see {@link Completeness#seemsNotOwed}. */
+        /** Like {@link #NOT_OWED}, by a weaker proof that counts only if the chunk stays unreadable: see {@link Completeness#seemsNotOwed}. */
         SEEMS_NOT_OWED,
 
-        /** The source may have it and can't be read now. */
+        /** The source may have the chunk, but cannot be read now. */
         UNREADABLE
     }
 
     /**
-     * @param bytes that were copied
+     * @param bytes the number of bytes copied
      * @param damaged whether the source has answered that it cannot read the chunk, as opposed to being away or busy
      */
     record Outcome(Result result, long bytes, boolean damaged) {
@@ -76,7 +76,7 @@ final class ChunkCopier {
         static final Outcome SEEMS_NOT_OWED = new Outcome(Result.SEEMS_NOT_OWED, 0, false);
         static final Outcome DAMAGED = new Outcome(Result.UNREADABLE, 0, true);
 
-        /** What the places that lack an extent prove about a chunk that cannot be read. See {@link Completeness#seemsNotOwed}. */
+        /** Classifies an unreadable chunk by the sources that lack its extent. See {@link Completeness#seemsNotOwed}. */
         static Outcome ofUnreadable(Volume volume, int index, Set<ChunkSource> lacking, boolean awaited) {
             if (Completeness.isNotOwed(volume, lacking)) {
                 return NOT_OWED;
@@ -91,8 +91,8 @@ final class ChunkCopier {
     }
 
     /**
-     * Whether a chunk is on this node. One that is known to be damaged counts, because its disk has put it into the repair queue, unless the
-     * disk takes no writes.
+     * Whether a chunk is on this node. A chunk that is known to be damaged counts as present, because its disk has queued it for repair,
+     * unless the disk is read-only.
      */
     boolean isHere(ChunkAddress chunk) throws ChunkException {
         try {
@@ -114,9 +114,9 @@ final class ChunkCopier {
     }
 
     /**
-     * Copies an extent's chunk to a member of this node, over whatever is there.
+     * Copies an extent's chunk to a local member, and replaces any existing chunk.
      *
-     * @throws ChunkException if this node's disk can't take it
+     * @throws ChunkException if the local disk refuses the chunk
      */
     Outcome copy(Volume volume, ChunkSource source, int index, ExtentId extent) throws ChunkException {
         Optional<ChunkDescriptor> found;
@@ -128,7 +128,7 @@ final class ChunkCopier {
         return found.isPresent() ? copy(volume, source, index, found.get()) : Outcome.ABSENT;
     }
 
-    /** A node that is away would say so for each of its chunks. */
+    /** An absent node is logged at debug level, because each of its chunks fails in the same way. */
     private static Outcome unreadable(ExtentId extent, ChunkSource source, SourceException e) {
         LOG.atLevel(e.isAway() ? Level.DEBUG : Level.WARN)
                 .log(
@@ -148,9 +148,9 @@ final class ChunkCopier {
     }
 
     /**
-     * What a source knows of its chunk of an extent; empty if it has none.
+     * Returns the descriptor of a source's chunk of an extent; empty if it has none.
      *
-     * @throws ChunkException if the source can't be asked
+     * @throws ChunkException if the source does not answer
      */
     Optional<ChunkDescriptor> find(Volume volume, ChunkSource source, ExtentId extent) throws ChunkException {
         return store(source).list(source.location().disk(), before(extent), Long.MAX_VALUE, PAGE_OF_ONE_EXTENT).stream()
@@ -160,15 +160,15 @@ final class ChunkCopier {
                 .findFirst();
     }
 
-    /** The id just below, so that a page behind it begins with the extent. */
+    /** Returns the preceding id, so that a listing after it begins with the extent. */
     private static ExtentId before(ExtentId extent) {
         return extent.low() == 0 ? new ExtentId(extent.high() - 1, -1) : new ExtentId(extent.high(), extent.low() - 1);
     }
 
     /**
-     * The same for a chunk that the source has listed.
+     * Copies a chunk that the source has listed.
      *
-     * @throws ChunkException if this node's disk can't take it
+     * @throws ChunkException if the local disk refuses the chunk
      */
     Outcome copy(Volume volume, ChunkSource source, int index, ChunkDescriptor found) throws ChunkException {
         ExtentId extent = found.address().extent();
@@ -186,23 +186,23 @@ final class ChunkCopier {
         }
     }
 
-    /** Where the bytes of a chunk come from. */
+    /** Supplies the bytes of a chunk, piece by piece. */
     @FunctionalInterface
     interface Pieces<E extends Exception> {
         /**
-         * Puts the piece at an offset into the first buffer, and leaves its position and limit as they are.
+         * Fills the first buffer with the piece at an offset, without changing its position or limit.
          *
-         * @param buffers each as long as the piece
-         * @return false if it can't be had
+         * @param buffers each has the length of the piece
+         * @return false if the piece is unavailable
          */
         boolean fill(long offset, ByteBuffer[] buffers) throws E;
     }
 
     /**
-     * Writes a chunk piece by piece, over whatever is there. It counts only when all pieces came.
+     * Writes a chunk piece by piece, and replaces any existing chunk. It is committed only if every piece arrives.
      *
-     * @param count of the buffers that the source works with
-     * @throws ChunkException if this node's disk can't take it
+     * @param count the number of buffers that the source needs
+     * @throws ChunkException if the local disk refuses the chunk
      */
     <E extends Exception> Outcome write(ChunkDescriptor chunk, BufferPool pool, int count, Pieces<E> source)
             throws ChunkException, E {
@@ -249,7 +249,7 @@ final class ChunkCopier {
         }
     }
 
-    /** The other side failed, not this node's disk. */
+    /** A failure of the source, as opposed to one of the local disk. */
     private static final class SourceException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -264,7 +264,7 @@ final class ChunkCopier {
             return error == ChunkError.UNAVAILABLE;
         }
 
-        /** It was deleted. */
+        /** Whether the chunk was deleted at the source. */
         boolean isAbsent() {
             return error == ChunkError.NOT_FOUND;
         }

@@ -25,11 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a chunk of an erasure-coded volume for this node. It copies the chunk from the disk that had the slot before if that one answers, and
- * else computes it piece by piece from the chunks of other slots. Runs on the caller's thread and blocks. Thread-safe.
+ * Rebuilds a chunk of an erasure-coded volume on this node. It copies the chunk from the slot's previous disk if that answers, and otherwise
+ * decodes it piece by piece from the chunks of other slots. Calls block. Thread-safe.
  *
- * <p>Too few chunks are not always a loss: a write that failed and a deletion under way leave such rests. Only places that have answered,
- * after they were fenced, count as proof of that. While a place is only away or busy, the proof must come from a current member.
+ * <p>An extent with too few chunks is not always a loss: failed writes and deletions in progress leave such remnants. Only answers of fenced
+ * sources prove that. While a source is merely away or busy, the proof must come from a current member.
  */
 final class ChunkRebuilder {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkRebuilder.class);
@@ -37,17 +37,17 @@ final class ChunkRebuilder {
     private final ChunkCopier copier;
     private final BufferPool pieces;
 
-    /** @param pieces a rebuild takes two more than its code has data chunks, all at once */
+    /** @param pieces a rebuild acquires k + 2 buffers at once, where k is the number of data chunks */
     ChunkRebuilder(ChunkCopier copier, BufferPool pieces) {
         this.copier = copier;
         this.pieces = pieces;
     }
 
     /**
-     * Writes the chunk of a member of this node, over whatever is there.
+     * Rebuilds the chunk of a local member, and replaces any existing chunk.
      *
-     * @param map says which places are worth asking first
-     * @throws ChunkException if this node's disk can't take it
+     * @param map decides which sources are asked first
+     * @throws ChunkException if the local disk refuses the chunk
      */
     ChunkCopier.Outcome rebuild(ClusterMap map, Volume volume, int index, ExtentId extent, long extentLength)
             throws ChunkException {
@@ -56,8 +56,8 @@ final class ChunkRebuilder {
         if (outcome.result() == ChunkCopier.Result.COPIED) {
             return outcome;
         }
-        // A write under an older epoch may still be arriving where the chunk was missed. Behind the fence it has
-        // arrived or never will.
+        // A write under an older epoch may still be arriving at a source that lacked the chunk. After the fence, it
+        // has either arrived or never will.
         Set<ChunkSource> fenced = job.fence();
         Job.Attempt again = job.new Attempt();
         outcome = again.run();
@@ -72,7 +72,7 @@ final class ChunkRebuilder {
         private final ExtentId extent;
         private final ChunkDescriptor chunk;
 
-        /** The most promising first. */
+        /** Ordered by preference: sources that answer, then current members. */
         private final List<ChunkSource> sources;
 
         Job(ClusterMap map, Volume volume, int index, ExtentId extent, long extentLength) {
@@ -87,7 +87,7 @@ final class ChunkRebuilder {
                     new Striping(extentLength, scheme.data()).chunkLength(),
                     extentLength);
             this.sources = new ArrayList<>(ChunkSource.of(volume, index));
-            // Extents begin at different places, so that all members share the reads.
+            // Each extent starts at a different source, so that all members share the reads.
             Collections.rotate(sources, Math.floorMod(extent.low(), sources.size()));
             sources.sort(Comparator.comparingInt(
                     source -> (source.isLive(map) ? 0 : 2) + (source.isCurrent(volume) ? 0 : 1)));
@@ -106,11 +106,11 @@ final class ChunkRebuilder {
             return fenced;
         }
 
-        /** One try. A place that fails is not asked again, unless only that piece of its chunk may be damaged. */
+        /** One attempt. A source that fails is not asked again, unless the damage may be limited to one piece of its chunk. */
         private final class Attempt {
             private final List<ChunkSource> untried = new ArrayList<>(sources);
 
-            /** Of distinct slots; they have delivered the last piece that they were asked for. */
+            /** The sources in use, from distinct slots. Each has delivered the last piece that it was asked for. */
             private final List<ChunkSource> delivering = new ArrayList<>();
 
             /** These could not read the current piece. They are the last resort for later ones. */
@@ -119,7 +119,7 @@ final class ChunkRebuilder {
             private final Set<ChunkSource> lacking = new HashSet<>();
             private boolean unanswered;
 
-            /** Whether a place that could not be read is only away or busy. */
+            /** Whether a source that could not be read is only away or busy. */
             private boolean awaited;
 
             ChunkCopier.Outcome run() throws ChunkException {
@@ -156,7 +156,7 @@ final class ChunkRebuilder {
                 return copier.write(chunk, pieces, scheme.data() + 2, this::compute);
             }
 
-            /** The first buffer gets the piece, the second is for the witness, and the others are for the sources. */
+            /** The first buffer receives the piece, the second is for the verification chunk, and the others are for the sources. */
             private boolean compute(long offset, ByteBuffer[] buffers) {
                 untried.addAll(damaged);
                 damaged.clear();
@@ -184,7 +184,7 @@ final class ChunkRebuilder {
                 return true;
             }
 
-            /** Computes the last piece of one more chunk, which has the padding, and compares it with what that chunk holds. */
+            /** Verifies the sources: decodes the last piece of a further chunk, which includes the padding, and compares it with the stored one. */
             private boolean agreesWithWitness(int[] indexes, ByteBuffer[] cells, long offset, ByteBuffer[] buffers) {
                 Optional<ChunkSource> witness = nextSlot(source -> source.isLive(map) && source.isCurrent(volume));
                 if (witness.isEmpty() || !read(witness.get(), offset, buffers[1])) {
@@ -233,7 +233,7 @@ final class ChunkRebuilder {
                 }
             }
 
-            /** Why the chunk could not be made. */
+            /** Classifies a chunk that could not be rebuilt. */
             ChunkCopier.Outcome verdict(Set<ChunkSource> fenced) {
                 if (!unanswered && fenced.containsAll(lacking)) {
                     return ChunkCopier.Outcome.ABSENT;

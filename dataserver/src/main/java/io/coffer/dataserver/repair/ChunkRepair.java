@@ -19,10 +19,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Writes a damaged or missing chunk again, from another copy or from the other chunks of its code. Runs on the caller's thread and
- * blocks. Thread-safe.
- */
+/** Repairs one damaged or missing chunk, from another replica or from the other chunks of its erasure code. Calls block. Thread-safe. */
 final class ChunkRepair {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkRepair.class);
 
@@ -36,17 +33,17 @@ final class ChunkRepair {
     enum Result {
         /** The copy is durable. */
         REPAIRED,
-        /** It was said to be missing, and is there. */
+        /** The chunk was reported missing, but is present. */
         NOT_MISSING,
-        /** No other place has the chunk, or too few have those of its code: it was deleted, never finished, or is lost. */
+        /** No other replica has the chunk, or too few chunks of its code exist: the extent was deleted, never finished, or lost. */
         GONE,
-        /** A place that may have it can't be read now, or the disk here can't take it now; worth trying again. */
+        /** A source that may have the chunk is unreadable, or the local disk refuses it. A retry may succeed. */
         NOT_NOW,
-        /** The disk isn't that member of the volume any more. */
+        /** The disk no longer holds that slot of the volume. */
         NOT_OURS
     }
 
-    /** @param damaged whether the copy that is here is no good; else there should be none */
+    /** @param damaged true if the local chunk is damaged, false if it is missing */
     Result repair(ChunkAddress chunk, boolean damaged, RepairBudget.Grant grant) {
         ClusterMap map = context.maps().get();
         if (map.volumes().isEmpty() && map.disks().isEmpty()) {
@@ -75,8 +72,8 @@ final class ChunkRepair {
     }
 
     /**
-     * Records that the member lacks a chunk that its disk does not take. It then moves like any member that stays behind on such a disk. Members
-     * of a volume do this one after the other, because each needs the others as its sources.
+     * Marks the member as behind because its disk refuses the chunk. It then moves like any member that stays behind on a full or read-only
+     * disk. Only one member of a volume does this at a time, because each needs the others as sources.
      */
     private void fallBehind(Volume volume, ChunkAddress chunk) {
         if (volume.scheme().losses() == 0 || !volume.members().stream().allMatch(Member::isCurrent)) {
@@ -121,7 +118,7 @@ final class ChunkRepair {
         return unreadable ? Result.NOT_NOW : Result.GONE;
     }
 
-    /** A single copy is its own source: it is written again if it can be read after all, and else it waits until it is deleted. */
+    /** An only copy is its own source: it is rewritten if it turns out to be readable, and otherwise stays queued until it is deleted. */
     private static List<ChunkSource> copies(Volume volume, int index) {
         List<ChunkSource> others = ChunkSource.of(volume, index);
         return others.isEmpty()
@@ -129,7 +126,7 @@ final class ChunkRepair {
                 : others;
     }
 
-    /** Any other chunk of the extent tells its length. */
+    /** The extent's length is taken from any other of its chunks. */
     private Result rebuild(Volume volume, ChunkAddress chunk, RepairBudget.Grant grant) throws ChunkException {
         boolean unreadable = false;
         for (ChunkSource source : ChunkSource.of(volume, chunk.index())) {
@@ -165,7 +162,7 @@ final class ChunkRepair {
         };
     }
 
-    /** Another member that should have the chunk lacks it, too. */
+    /** Tells a current member that it lacks the chunk too. */
     private void reportMissing(Volume volume, ChunkAddress chunk, ChunkSource other) {
         if (other.isCurrent(volume)) {
             try {

@@ -30,24 +30,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One attempt of a member that is behind to get what it lacks. It fences the other places with the volume's epoch, so that what they list
- * is all that was ever acknowledged under older ones, then copies or rebuilds what is missing here. Used by one thread.
+ * One attempt of a member that is behind to fetch its missing chunks. It fences each source with the volume's epoch, so that the listing
+ * includes everything that the source acknowledged under older epochs, and then copies or rebuilds the chunks that are missing here.
  *
- * <p>It knows everything once it has gone through one current member: every acknowledged extent is on all current members, or is
- * one that has marked those it missed, and a mark since {@link #marks} refuses what this attempt says in the end. Where no member
- * is current, after a power cut for instance, it goes through all places that are expected to answer. Then it knows everything if nothing
- * is left out, or if the slots it saw, this one included, without those that have lost what they had, are so many that every write quorum
- * has one of them. Places that an operator has abandoned are not left out: nothing will ever come from them.
+ * <p>It reads current members first. If none is current, as after a power cut, it reads all sources that answer. It only collects
+ * {@link #findings}; {@link Completeness} decides whether they prove the member complete. A write that the member misses meanwhile changes its
+ * {@link #marks}, and the metadata then refuse the result. Used by one thread.
  */
 final class Comparison {
     private static final Logger LOG = LoggerFactory.getLogger(Comparison.class);
 
     private static final int PAGE = 1000;
 
-    /** Chunks that are copied at a time: most of a short one's time is spent waiting for the network and for syncs. */
+    /** The number of concurrent copies. A short chunk spends most of its time waiting for the network and for syncs. */
     static final int COPIES_AT_A_TIME = 32;
 
-    /** Once everything is known, no more places than these are gone through: a wide code has some twenty that list the same. */
+    /** The limit on compared sources once one of them is current. A wide code has about twenty, which list the same extents. */
     private static final int MAX_SOURCES = 4;
 
     private final OwnChunks own;
@@ -63,7 +61,7 @@ final class Comparison {
     private final Pipeline<Copy> copies;
     private final UnreadableExtents unreadable;
 
-    // The source under way.
+    // The position in the source that is being compared.
     private int sourceIndex;
     private boolean fenced;
     private boolean counting;
@@ -71,19 +69,19 @@ final class Comparison {
     private @Nullable ChunkPage page;
     private int inPage;
 
-    /** Whether the source was asked for more than the page that follows its fence. */
+    /** Whether the source was asked for anything after the first page that followed its fence. */
     private boolean askedLater;
 
     private final Set<ChunkSource> compared = new HashSet<>();
     private final Set<ChunkSource> abandoned = new HashSet<>();
     private boolean missed;
 
-    /** The last place that couldn't be compared, and why, behind a semicolon; or nothing. */
+    /** The last source that could not be compared and the reason, as a suffix for a message; empty if there is none. */
     private String lastFailure = "";
 
     private boolean gapsLeft;
 
-    /** Whether a chunk was left out because places lack it, which need not be those that were compared. */
+    /** Whether a chunk was skipped because some sources lack it. These need not be among the compared sources. */
     private boolean excusedByLack;
 
     private long copiedBytes;
@@ -92,10 +90,9 @@ final class Comparison {
     private record Copy(ExtentId extent, ChunkCopier.Outcome outcome) {}
 
     /**
-     * @param start what GetMemberMarks answered
-     * @param map by which places are given up; it may be older or newer
-     * @param unreadable what the member's earlier attempts could not read
-     *
+     * @param map decides which sources are gone; it may be older or newer than {@code start}
+     * @param start the reply to GetMemberMarks
+     * @param unreadable the extents that the member's earlier attempts could not read
      */
     Comparison(RepairContext context, ClusterMap map, MarksReply start, int index, UnreadableExtents unreadable) {
         this.unreadable = unreadable;
@@ -113,7 +110,7 @@ final class Comparison {
         this.copies = new Pipeline<>(context.copyThreads(), COPIES_AT_A_TIME, this::ended);
     }
 
-    /** Those that answer and have everything first. */
+    /** Orders current members first, and within each group those whose node is up. */
     private int rank(ChunkSource source) {
         return (isCurrent(source) ? 0 : 2) + (isUp(source) ? 0 : 1);
     }
@@ -132,8 +129,8 @@ final class Comparison {
     }
 
     /**
-     * Whether a place that couldn't be compared may be later. A disk counts as failed after one failed write, too, and has all it had when its
-     * node has started again: only that node can say that the disk is gone.
+     * Whether a source that could not be compared may still return. One failed write marks a disk as failed, although it has all its data
+     * after a restart, so only its own node can confirm that it is gone.
      */
     private boolean isAwaited(ChunkSource source, ChunkError why) {
         return !source.isLost(map) && (why != ChunkError.DISK_FAILED || !isGone(source));
@@ -153,8 +150,8 @@ final class Comparison {
     }
 
     /**
-     * The setbacks that the slots had at the beginning, for those on which the result may rest. The others are left out, so that a node
-     * that keeps restarting holds nobody up.
+     * Returns the initial setback counts of the slots on which the result may rely. The other slots are omitted, so that a node that keeps
+     * restarting does not block the comparison.
      */
     List<SlotSetbacks> sourceSetbacks() {
         return IntStream.range(0, setbacks.size())
@@ -165,7 +162,7 @@ final class Comparison {
                 .toList();
     }
 
-    /** The disk's last commit, at or behind what was copied to it. */
+    /** Returns the disk's commit sequence, which covers all chunks that were copied to it. */
     long sequence() throws ChunkException {
         own.fence(member.disk(), volume.id(), volume.epoch());
         return own.disks().stream()
@@ -187,12 +184,12 @@ final class Comparison {
         return new Completeness.Findings(compared, abandoned, missed, gapsLeft);
     }
 
-    /** Gives up what is under way. */
+    /** Cancels the pending copies. */
     void abandon() {
         copies.abandon();
     }
 
-    /** What stood in the way, for people. */
+    /** Describes, for the log, why the member is not proven complete. */
     String obstacle() {
         return gapsLeft
                 ? "chunks can't be read anywhere"
@@ -200,17 +197,17 @@ final class Comparison {
     }
 
     /**
-     * Begins to copy what is missing, about so many bytes of it and not more than a page.
+     * Starts copying missing chunks, up to about the budget and at most one page of the listing.
      *
-     * @return the bytes that will be read for the chunks that were begun, or -1 when the attempt is over
-     * @throws ChunkException if this node's disk can't take it, or the volume has a newer epoch
+     * @return the bytes that the started copies will read, or -1 when the attempt is over
+     * @throws ChunkException if the local disk refuses the chunks, or the volume has a newer epoch
      */
     long step(long budgetBytes) throws ChunkException {
         if (sourceIndex == 0 && !fenced) {
             own.fence(member.disk(), volume.id(), volume.epoch());
         }
-        // Once it is known, other current members may still have what should have been on the first, too; nobody waits
-        // for them.
+        // One current member is sufficient, but others may have chunks that it should have had. They are compared too
+        // if their nodes are up.
         while (sourceIndex < sources.size()
                 && Completeness.includesCurrent(volume, compared)
                 && !isWorthComparing(sources.get(sourceIndex))) {
@@ -278,7 +275,7 @@ final class Comparison {
         return member.isBehindFromTheStart() ? null : ExtentId.lastBefore(member.behindSinceMillis());
     }
 
-    /** Ends with what was begun from this one, as the next one lists the same chunks. */
+    /** Waits for the pending copies first, because the next source lists the same extents. */
     private void nextSource() throws ChunkException {
         copies.drain();
         sourceIndex++;
@@ -297,7 +294,8 @@ final class Comparison {
         copies.drain();
         if (askedLater) {
             try {
-                // It may have restarted as an old image meanwhile, and then refuses until its setback is counted.
+                // The source may have restarted from an old image. It then refuses the fence until its setback is
+                // counted.
                 copier.store(source).fence(source.location().disk(), volume.id(), volume.epoch());
             } catch (ChunkException e) {
                 skip(source, e);
@@ -323,7 +321,7 @@ final class Comparison {
         return Math.max(1, chunk.extentLength());
     }
 
-    /** On a thread of the copies: it changes nothing here. */
+    /** Runs on a copy thread, and therefore changes no field. */
     private ChunkCopier.Outcome copy(ChunkSource listed, ChunkDescriptor chunk) throws ChunkException {
         if (volume.scheme() instanceof ProtectionScheme.ErasureCoded) {
             return rebuilder.rebuild(map, volume, index, chunk.address().extent(), chunk.extentLength());
@@ -339,7 +337,7 @@ final class Comparison {
                 awaited |= elsewhere.result() == ChunkCopier.Result.UNREADABLE && !elsewhere.damaged();
             }
         }
-        // The damaged rest of a failed write must not keep the volume behind for ever.
+        // The damaged remnant of a failed write must not keep the member behind for ever.
         return outcome.damaged()
                 ? ChunkCopier.Outcome.ofUnreadable(
                         volume, index, lacking(chunk.address().extent()), awaited)
@@ -356,7 +354,7 @@ final class Comparison {
         return lacking;
     }
 
-    /** Whether a place says, after it was fenced, that it has no chunk of the extent. Its list also names the chunks that it has lost. */
+    /** Fences a source and returns whether it has no chunk of the extent. Its listing includes the chunks that it has lost. */
     private boolean lacks(ChunkSource source, ExtentId extent) {
         try {
             copier.store(source).fence(source.location().disk(), volume.id(), volume.epoch());

@@ -28,10 +28,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares members that count as complete with one another, slowly, each once per period: all of them should have the same extents. What a
- * member of this node lacks and another one has is put into the repair queue; nothing is ever deleted. Used by one thread.
+ * Anti-entropy between current members, which should all have the same extents. It slowly compares each local member with the others, once per
+ * period, and queues the missing chunks for repair. It never deletes. Used by one thread.
  *
- * <p>Chunks are repaired only if they are missing still a while after that was seen: deletes reach one member after the other.
+ * <p>A chunk is queued only if the source still has it a while later, because a deletion reaches the members one after another.
  */
 final class CrossCheck implements RepairStep {
     private static final Logger LOG = LoggerFactory.getLogger(CrossCheck.class);
@@ -39,10 +39,10 @@ final class CrossCheck implements RepairStep {
     private static final Duration BETWEEN_PAGES = Duration.ofMillis(200);
     private static final Duration IDLE = Duration.ofSeconds(10);
 
-    /** After another member could not be listed. */
+    /** The delay before a retry when another member could not be listed. */
     private static final Duration RETRY = Duration.ofMinutes(10);
 
-    /** Younger extents may never be acknowledged, and are collected then. */
+    /** Younger extents are skipped, because they may never be acknowledged and are then collected as orphans. */
     private static final Duration SETTLED = Duration.ofHours(25);
 
     private static final Duration CONFIRM_AFTER = Duration.ofMinutes(1);
@@ -54,7 +54,7 @@ final class CrossCheck implements RepairStep {
     private final WallClock clock;
     private final RandomGenerator random;
 
-    /** When a member is to be compared, once it was seen. */
+    /** The time of the next check of each known member. */
     private final Map<VolumeOnDisk, Long> dueNanos = new HashMap<>();
 
     private final Queue<Suspect> suspects = new ArrayDeque<>();
@@ -65,7 +65,7 @@ final class CrossCheck implements RepairStep {
 
     private record Suspect(ChunkAddress missing, ChunkSource source, long seenNanos) {}
 
-    /** A member that is being compared, with the others in turn. */
+    /** The state of one member's check, which goes through the other members in turn. */
     private static final class Check {
         final VolumeOnDisk volumeOnDisk;
         final int index;
@@ -82,7 +82,7 @@ final class CrossCheck implements RepairStep {
         }
     }
 
-    /** @param period in which each member is compared once */
+    /** @param period the interval between two checks of a member */
     CrossCheck(
             RepairContext context,
             RepairQueue queue,
@@ -102,7 +102,7 @@ final class CrossCheck implements RepairStep {
     public Duration step() {
         ClusterMap map = context.maps().get();
         if (!confirm(map)) {
-            return IDLE; // there is enough to repair
+            return IDLE; // the repair queue is full
         }
         Check check = current;
         if (check == null) {
@@ -111,7 +111,7 @@ final class CrossCheck implements RepairStep {
         }
         Volume volume = map.volumes().get(check.volumeOnDisk.volume());
         if (volume == null || !isOwnAndCurrent(volume, check.index, check.volumeOnDisk.disk())) {
-            current = null; // whoever brings it up compares it
+            current = null; // catching up compares it
             return Duration.ZERO;
         }
         ChunkSource other = check.others.peek();
@@ -211,7 +211,7 @@ final class CrossCheck implements RepairStep {
         current = null;
     }
 
-    /** Has repaired what is missing still; returns whether there is room for more. */
+    /** Queues the suspects that their sources still have, and returns whether there is room for more. */
     private boolean confirm(ClusterMap map) {
         long seenBefore = context.ticker().nanos() - CONFIRM_AFTER.toNanos();
         for (Suspect suspect = suspects.peek();
@@ -243,7 +243,7 @@ final class CrossCheck implements RepairStep {
                             .has(suspect.source()
                                     .chunk(volume, suspect.missing().extent()));
         } catch (ChunkException e) {
-            return true; // whoever repairs it finds out
+            return true; // the repair will find out
         }
     }
 }

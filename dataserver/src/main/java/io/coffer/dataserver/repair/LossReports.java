@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the system group of chunks that this node's disks lose while it runs, and knows when the last loss may have happened. It is a step of
- * its own, so that no long copy delays the news. Thread-safe.
+ * Reports to the system group the chunks that this node's disks lose while it runs, and tracks the time of the last possible loss. It is a
+ * separate step, so that a long copy cannot delay a report. Thread-safe.
  */
 final class LossReports implements RepairStep {
     private static final Logger LOG = LoggerFactory.getLogger(LossReports.class);
@@ -21,7 +21,7 @@ final class LossReports implements RepairStep {
 
     private final RepairContext context;
 
-    /** The start counts as a loss, because a disk may have come back as a recent image of itself. */
+    /** Startup counts as a loss, because a disk may have been restored from a recent image. */
     private volatile long lastLossNanos;
 
     LossReports(RepairContext context) {
@@ -39,7 +39,7 @@ final class LossReports implements RepairStep {
         return POLL_INTERVAL;
     }
 
-    /** Returns when the cluster map shows every loss that is known. */
+    /** Returns once every known loss is committed to the cluster map. */
     synchronized void report() throws MetadataUnavailableException, RefusedException, InterruptedException {
         List<Doubt> doubts = context.own().doubts();
         if (!doubts.isEmpty()) {
@@ -48,7 +48,10 @@ final class LossReports implements RepairStep {
         }
     }
 
-    /** How long a writer may still rely on a commit from before the last loss, without asking again. No comparison may begin sooner. */
+    /**
+     * Returns the remaining lease of commits from before the last loss. Until it ends, a writer may rely on such a commit without asking
+     * again, so no comparison may begin.
+     */
     Duration untilCommitsExpire() {
         Duration left = ChunkStore.COMMIT_LEASE.minusNanos(context.ticker().nanos() - lastLossNanos);
         return left.isNegative() ? Duration.ZERO : left;

@@ -10,17 +10,14 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 
-/**
- * Work that is under way for one user, so much of it at a time. Its results are handed over on the user's thread, in the order of its
- * beginning. Used by one thread.
- */
+/** Runs a bounded number of tasks concurrently, and delivers their results on the caller's thread in the order of submission. Used by one thread. */
 final class Pipeline<T> {
     private final Executor threads;
     private final int width;
     private final Consumer<T> results;
     private final Queue<FutureTask<T>> running = new ArrayDeque<>();
 
-    /** @param results gets what each piece of work returned */
+    /** @param results receives the result of each task */
     Pipeline(Executor threads, int width, Consumer<T> results) {
         this.threads = threads;
         this.width = width;
@@ -28,9 +25,9 @@ final class Pipeline<T> {
     }
 
     /**
-     * Begins it, once there is room.
+     * Starts a task, after waiting for a free slot.
      *
-     * @throws ChunkException that of earlier work
+     * @throws ChunkException if an earlier task has failed
      */
     void add(Callable<T> work) throws ChunkException {
         while (running.size() >= width) {
@@ -41,7 +38,7 @@ final class Pipeline<T> {
         threads.execute(task);
     }
 
-    /** Waits for all that is under way. */
+    /** Waits for all running tasks. */
     void drain() throws ChunkException {
         while (!running.isEmpty()) {
             takeOldest();
@@ -65,7 +62,7 @@ final class Pipeline<T> {
         }
     }
 
-    /** What has not begun doesn't any more; the rest ends by itself, and nobody hears of it. */
+    /** Cancels the tasks that have not started. The others run to their end, and their results are discarded. */
     void abandon() {
         running.forEach(task -> task.cancel(false));
         running.clear();

@@ -9,17 +9,17 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Repairs what is in the queue, several chunks at a time. Used by one thread. */
+/** Repairs the chunks in the {@link RepairQueue}, several at a time. Used by one thread. */
 final class QueuedRepairs implements RepairStep {
     private static final Logger LOG = LoggerFactory.getLogger(QueuedRepairs.class);
 
-    /** Chunks that are repaired side by side. */
+    /** The number of concurrent repairs. */
     static final int AT_A_TIME = 16;
 
-    /** Between looks into an empty queue. */
+    /** The poll interval while the queue is empty. */
     private static final Duration IDLE = Duration.ofMillis(200);
 
-    /** Between looks whether one of those under way has ended. */
+    /** The poll interval while the limit of concurrent repairs is reached. */
     private static final Duration BUSY = Duration.ofMillis(5);
 
     private final RepairContext context;
@@ -84,13 +84,13 @@ final class QueuedRepairs implements RepairStep {
                 return;
             }
             case NOT_MISSING -> {
-                // whoever said so knows better by now
+                // the report was outdated
             }
         }
         queue.done(entry);
     }
 
-    /** Each chunk counts once. */
+    /** Counts and logs only the first failure of a chunk. */
     private void countFailure(RepairQueue.Entry entry, String why) {
         if (entry.attempts() == 0) {
             tally.failed();

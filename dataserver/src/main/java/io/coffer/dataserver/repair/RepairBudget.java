@@ -15,17 +15,17 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How fast a node repairs. While clients use the nodes of a volume, its repair keeps to the bandwidth. It runs flat out when they don't, and
- * when the next loss in the volume would make data unreadable. Thread-safe.
+ * Throttles a node's repair. The bandwidth limit applies while clients use the nodes of a volume. Repair is unthrottled while those nodes are
+ * idle, and when one more failure in the volume would make data unreadable. Thread-safe.
  */
 final class RepairBudget {
-    /** What one step may begin when there is no limit. */
+    /** The bytes that one step may start when repair is unthrottled. */
     private static final long UNTHROTTLED_BYTES = 64L << 20;
 
-    /** A node that moves less than this for clients in a second is idle: health checks and a stray request don't slow repair down. */
+    /** A node with less client traffic counts as idle, so that health checks and occasional requests do not slow repair down. */
     private static final long IDLE_BYTES_PER_SECOND = 2L << 20;
 
-    /** How long it is believed that a node is idle or busy. */
+    /** How long a sample of a node's client traffic stays valid. */
     private static final Duration SAMPLE_PERIOD = Duration.ofMillis(500);
 
     private final Bandwidth bandwidth;
@@ -33,14 +33,14 @@ final class RepairBudget {
     private final Ticker ticker;
     private final Map<NodeId, Sample> samples = new ConcurrentHashMap<>();
 
-    /** @param clientBytes what the node had moved for clients by then, or {@link ChunkStore#UNKNOWN} */
+    /** @param clientBytes the node's total client traffic at that time, or {@link ChunkStore#UNKNOWN} */
     private record Sample(long nanos, long clientBytes, boolean idle) {}
 
     /**
-     * What may be read now.
+     * Permission to read.
      *
-     * @param bytes not positive while repair has to wait
-     * @param limited whether what is read counts against the bandwidth
+     * @param bytes zero or less while repair has to wait
+     * @param limited whether the bytes count against the bandwidth limit
      */
     record Grant(long bytes, boolean limited) {}
 
@@ -50,7 +50,7 @@ final class RepairBudget {
         this.ticker = ticker;
     }
 
-    /** May ask the volume's nodes how busy they are, but only once the bandwidth is used up. */
+    /** May ask the volume's nodes for their client traffic, but only once the bandwidth is used up. */
     Grant grant(ClusterMap map, Volume volume) {
         Exposure exposure = Exposure.of(map, map.volumes().getOrDefault(volume.id(), volume));
         if (exposure.missing() > 0 && exposure.spare() <= 0) {
@@ -66,7 +66,7 @@ final class RepairBudget {
         }
     }
 
-    /** How long to wait after a grant of nothing. Clients may be gone before the bandwidth allows more. */
+    /** Returns the delay after an empty grant. It is capped, because the nodes may become idle before the bandwidth allows more. */
     Duration pause() {
         Duration wait = bandwidth.untilAvailable();
         return wait.compareTo(SAMPLE_PERIOD) < 0 ? wait : SAMPLE_PERIOD;
@@ -75,7 +75,7 @@ final class RepairBudget {
     private boolean isIdle(ClusterMap map, Volume volume) {
         boolean idle = true;
         for (Member member : volume.members()) {
-            // Every node is looked at, so that each has an earlier look to compare with next time.
+            // Every node is sampled, so that each has an earlier sample to compare with next time.
             idle &= !map.answers(member.location()) || isIdle(member.node());
         }
         return idle;

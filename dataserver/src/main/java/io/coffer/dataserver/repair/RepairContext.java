@@ -10,13 +10,13 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * What the steps of a node's repair share.
+ * The objects that all steps of a node's repair share.
  *
  * @param own this node's chunks
- * @param stores those of all nodes
- * @param maps the newest cluster map that is known
- * @param budget what may be read, by all of them together
- * @param copyThreads that wait for disks and other nodes
+ * @param stores the chunk stores of all nodes
+ * @param maps supplies the newest known cluster map
+ * @param budget the common limit on reads
+ * @param copyThreads runs the copies, which block on disks and other nodes
  */
 record RepairContext(
         NodeId node,

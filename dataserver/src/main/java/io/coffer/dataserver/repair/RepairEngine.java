@@ -19,21 +19,21 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Gives the disks of one node what they should have and lack: members that are behind, single chunks that are damaged or missing, and what
- * a cross-check with other members finds. Afterwards it tidies away what belongs elsewhere. It has no threads: whoever uses it gives each of
- * the {@link #steps} one, or takes them in turn. The figures are for any thread.
+ * The repair of one node: it catches up members that are behind, repairs single damaged or missing chunks, and cross-checks current members.
+ * It starts no threads: the caller runs each of the {@link #steps} on its own thread, or runs them in turn. Any thread may read the
+ * statistics.
  */
 public final class RepairEngine {
-    /** Members that are brought up at a time. */
+    /** The number of members that catch up concurrently. */
     private static final int MEMBERS_AT_A_TIME = 4;
 
-    /** Of a chunk, while it is copied. */
+    /** The unit in which a chunk is copied. */
     private static final int PIECE_BYTES = 256 << 10;
 
-    /** Pieces of all rebuilds together, 48 MiB: 32 chunks of {@code ec-4+2} at a time, or 8 of the widest code. */
+    /** The buffers that all rebuilds share, 48 MiB: enough for 32 chunks of {@code ec-4+2} at a time, or 8 of the widest code. */
     private static final int REBUILD_PIECES = 192;
 
-    /** Copies under way at a time. With so many threads, copies from a node that hangs hold up no others. */
+    /** The maximum number of concurrent copies. With a thread for each, copies from a hung node block no others. */
     static final int MAX_COPIES = MEMBERS_AT_A_TIME * Comparison.COPIES_AT_A_TIME + QueuedRepairs.AT_A_TIME;
 
     private final RepairContext context;
@@ -44,12 +44,12 @@ public final class RepairEngine {
     private final List<RepairStep> steps;
 
     /**
-     * What it works with.
+     * The engine's dependencies.
      *
      * @param own this node's chunks
-     * @param stores those of all nodes
-     * @param maps the newest cluster map that is known
-     * @param copyThreads that wait for disks and other nodes
+     * @param stores the chunk stores of all nodes
+     * @param maps supplies the newest known cluster map
+     * @param copyThreads runs the copies, which block on disks and other nodes
      */
     public record Environment(
             NodeId node,
@@ -63,10 +63,10 @@ public final class RepairEngine {
             RandomGenerator random) {}
 
     /**
-     * How much it may do.
+     * The rate limits of repair.
      *
-     * @param bytesPerSecond that are read for this node while repair yields to clients; a coded chunk costs as many bytes as its extent has
-     * @param crossCheckPeriod in which each member is compared with the others once
+     * @param bytesPerSecond the bytes that this node may read while repair is throttled; a coded chunk costs the length of its extent
+     * @param crossCheckPeriod the interval between two cross-checks of a member
      */
     public record Pace(long bytesPerSecond, Duration crossCheckPeriod) {
         public Pace {
@@ -76,7 +76,7 @@ public final class RepairEngine {
         }
     }
 
-    /** @param queue of single chunks, to which anybody may add */
+    /** @param queue the single chunks to repair; any thread may add to it */
     public RepairEngine(Environment environment, Pace pace, RepairQueue queue) {
         ChunkCopier copier =
                 new ChunkCopier(environment.own(), environment.stores(), BufferPool.ofCount(PIECE_BYTES, MAX_COPIES));
@@ -107,22 +107,22 @@ public final class RepairEngine {
                 .toList();
     }
 
-    /** The work, each for one thread at a time. */
+    /** Returns the steps. Each must be run by one thread at a time. */
     public List<RepairStep> steps() {
         return steps;
     }
 
-    /** The members that are being brought up now. */
+    /** Returns the progress of the members that are catching up now. */
     public List<MemberProgress> progress() {
         return catchUps.stream().map(CatchUp::progress).filter(Objects::nonNull).toList();
     }
 
-    /** Members of this node that are behind, by the map. */
+    /** Counts this node's members that are behind in the map. */
     public int waitingMembers() {
         return behind.count(context.maps().get());
     }
 
-    /** Single chunks that have to be repaired. */
+    /** Counts the single chunks that wait for repair. */
     public int waitingChunks() {
         return queue.backlog();
     }

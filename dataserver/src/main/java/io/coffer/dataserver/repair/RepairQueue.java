@@ -17,13 +17,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Chunks of this node that have to be written again from other members of their volumes, each of them once. What can't be had now waits,
- * longer each time. Bounded: a disk tells its damaged chunks again when there is room, and missing ones are found again by a read or the cross-check. Thread-safe.
+ * The local chunks that have to be repaired from other members of their volumes, without duplicates. A failed repair is retried with
+ * exponential backoff. Thread-safe.
+ *
+ * <p>The queue is bounded: a disk reports its damaged chunks again when there is room, and a read or the cross-check finds missing chunks
+ * again.
  */
 public final class RepairQueue implements CorruptionListener {
     private static final Logger LOG = LoggerFactory.getLogger(RepairQueue.class);
 
-    /** Each takes some hundred bytes. */
+    /** An entry takes a few hundred bytes. */
     static final int CAPACITY = 10_000;
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
@@ -34,13 +37,13 @@ public final class RepairQueue implements CorruptionListener {
     /** Guarded by this, as are the next two. */
     private final Map<Key, Entry> entries = new HashMap<>();
 
-    /** Those that nobody works at. */
+    /** The entries that are not being repaired now. */
     private final TreeSet<Entry> waiting =
             new TreeSet<>(Comparator.comparingLong(Entry::dueNanos).thenComparingLong(Entry::number));
 
     private long lastNumber;
 
-    /** A chunk whatever its volume's epoch is. */
+    /** Identifies a chunk regardless of its volume's epoch. */
     private record Key(DiskId disk, VolumeId volume, ExtentId extent, int index) {
         static Key of(ChunkAddress chunk) {
             return new Key(chunk.disk(), chunk.volume(), chunk.extent(), chunk.index());
@@ -50,9 +53,9 @@ public final class RepairQueue implements CorruptionListener {
     /**
      * A chunk to be repaired.
      *
-     * @param damaged whether the copy that is here is no good; else there should be none
-     * @param attempts that have failed
-     * @param dueNanos since the queue was made
+     * @param damaged true if the local chunk is damaged, false if it is missing
+     * @param attempts the number of failed attempts
+     * @param dueNanos the time of the next attempt, measured from the creation of the queue
      */
     record Entry(ChunkAddress chunk, boolean damaged, int attempts, long dueNanos, long number) {}
 
@@ -83,7 +86,7 @@ public final class RepairQueue implements CorruptionListener {
         return entries.size() >= CAPACITY;
     }
 
-    /** Returns whether it will be repaired. */
+    /** Queues a chunk, and returns false if there is no room for it. */
     synchronized boolean add(ChunkAddress chunk, boolean damaged) {
         Key key = Key.of(chunk);
         Entry known = entries.get(key);
@@ -94,7 +97,7 @@ public final class RepairQueue implements CorruptionListener {
             return false;
         }
         Entry entry = new Entry(chunk, damaged, 0, now(), ++lastNumber);
-        // One that is being worked at comes again when that is over.
+        // An entry that is being repaired is queued again when that attempt ends.
         boolean underWay = known != null && !waiting.remove(known);
         entries.put(key, entry);
         if (!underWay) {
@@ -103,14 +106,14 @@ public final class RepairQueue implements CorruptionListener {
         return true;
     }
 
-    /** The next chunk that is due; it stays in the queue. */
+    /** Returns the next chunk that is due, without removing it. */
     synchronized Optional<ChunkAddress> peek() {
         return waiting.isEmpty() || waiting.first().dueNanos() > now()
                 ? Optional.empty()
                 : Optional.of(waiting.first().chunk());
     }
 
-    /** Takes the next one that is due, for {@link #done} or {@link #retry}. */
+    /** Takes the next entry that is due. The caller must pass it to {@link #done} or {@link #retry}. */
     synchronized Optional<Entry> take() {
         return peek().isEmpty() ? Optional.empty() : Optional.ofNullable(waiting.pollFirst());
     }
@@ -121,7 +124,7 @@ public final class RepairQueue implements CorruptionListener {
         }
     }
 
-    /** It couldn't be repaired now. */
+    /** Schedules another attempt after a failure. */
     synchronized void retry(Entry entry) {
         long pause = FIRST_PAUSE.toNanos() << Math.min(entry.attempts(), MAX_DOUBLINGS);
         Entry later = new Entry(entry.chunk(), entry.damaged(), entry.attempts() + 1, now() + pause, entry.number());
@@ -132,7 +135,7 @@ public final class RepairQueue implements CorruptionListener {
         }
     }
 
-    /** More was reported while it was worked at. */
+    /** Queues a report that arrived while the chunk was being repaired. */
     private void again(Entry entry) {
         Entry reported = entries.get(Key.of(entry.chunk()));
         if (reported != null) {

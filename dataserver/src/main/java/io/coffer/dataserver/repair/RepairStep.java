@@ -2,9 +2,9 @@ package io.coffer.dataserver.repair;
 
 import java.time.Duration;
 
-/** A bounded piece of repair. It may stop anywhere: what was not done is found again. */
+/** A bounded unit of repair work. It may stop at any point, because unfinished work is found again. */
 @FunctionalInterface
 public interface RepairStep {
-    /** Does it; returns how long there is nothing more to do. */
+    /** Runs one step, and returns the delay before the next. */
     Duration step() throws InterruptedException;
 }

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A thread that does one kind of repair, step after step, so that none waits for another. */
+/** Runs one {@link RepairStep} in a loop on its own thread, so that no kind of repair waits for another. */
 public final class RepairThread implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RepairThread.class);
 
@@ -22,7 +22,7 @@ public final class RepairThread implements AutoCloseable {
         this.thread = threads.unstarted(name, this::run);
     }
 
-    /** Starts it. */
+    /** Starts the thread. */
     public static RepairThread start(String name, RepairStep step, Threads threads) {
         RepairThread started = new RepairThread(name, step, threads);
         started.thread.start();
@@ -49,7 +49,7 @@ public final class RepairThread implements AutoCloseable {
         }
     }
 
-    /** Ends soon: what is under way is given up. */
+    /** Interrupts the running step and waits for the thread to end. */
     @Override
     public void close() throws InterruptedException {
         closing.countDown();

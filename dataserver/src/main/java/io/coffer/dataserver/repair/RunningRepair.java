@@ -9,7 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** A node's repair with its threads, until it is closed. */
+/** A {@link RepairEngine} together with the threads that run it. */
 public final class RunningRepair implements AutoCloseable {
     private static final long CLOSE_SECONDS = 5;
     private static final long IDLE_SECONDS = 30;
@@ -23,7 +23,7 @@ public final class RunningRepair implements AutoCloseable {
         this.copyThreads = copyThreads;
     }
 
-    /** Threads for an engine that will be started; those that aren't needed end. */
+    /** Creates the copy threads for an engine. Idle threads time out. */
     public static ExecutorService copyThreads(Threads threads) {
         ThreadPoolExecutor copyThreads = new ThreadPoolExecutor(
                 RepairEngine.MAX_COPIES,
@@ -37,9 +37,9 @@ public final class RunningRepair implements AutoCloseable {
     }
 
     /**
-     * Starts each step of the engine, and the search for what belongs elsewhere.
+     * Starts a thread for each step of the engine, and one for the deletion of stray chunks.
      *
-     * @param copyThreads those of the engine, which end with it
+     * @param copyThreads the engine's copy threads, which {@link #close} shuts down
      */
     public static RunningRepair start(
             RepairEngine engine, StrayChunks strays, ExecutorService copyThreads, Threads threads) {
@@ -52,12 +52,12 @@ public final class RunningRepair implements AutoCloseable {
         return repair;
     }
 
-    /** For its figures. */
+    /** Returns the engine, for its statistics. */
     public RepairEngine engine() {
         return engine;
     }
 
-    /** Ends soon: what is under way is given up. */
+    /** Stops all threads, and abandons the work in progress. */
     @Override
     public void close() throws InterruptedException {
         for (RepairThread thread : threads) {

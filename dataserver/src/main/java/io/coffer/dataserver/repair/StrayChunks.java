@@ -36,15 +36,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the chunks of volumes that have moved away from this node's disks, once all members of the volume have everything: until then
- * they may be somebody's last resort. Goes through all disks once after the start, and later through what left. Used by one thread.
+ * Deletes the chunks of volumes that have moved away from this node's disks. It waits until all members of the volume are current, because
+ * until then the chunks are a last resort. It scans every disk once after startup, and later only the volumes that leave. Used by one thread.
  *
- * <p>The map alone is not believed, as metadata that were lost and founded again know other volumes under the same numbers: a chunk is
- * deleted only when the member in its slot has it. What that one doesn't have is either an orphan, which the search for those finds, or the
- * last copy. Where no other member could make a damaged chunk good, the slot's chunk is read whole before this one goes.
+ * <p>The map alone is not trusted, because metadata that were lost and created again use the same numbers for other volumes. A chunk is
+ * therefore deleted only when the member in its slot has it. Any other chunk is either an orphan, which the orphan collector finds, or the
+ * last copy. If no other member could repair a damaged chunk, the slot's chunk is read in full before the stray one is deleted.
  *
- * <p>A disk that comes back into a volume is safe from an old map: the deletion names the old epoch, which the disk refuses from the moment
- * on at which its comparison begins.
+ * <p>An outdated map cannot harm a disk that rejoins a volume: the deletion names the old epoch, which the disk refuses once its comparison
+ * has begun.
  */
 public final class StrayChunks implements RepairStep {
     private static final Logger LOG = LoggerFactory.getLogger(StrayChunks.class);
@@ -53,7 +53,7 @@ public final class StrayChunks implements RepairStep {
     private static final Duration BETWEEN_PAGES = Duration.ofMillis(50);
     private static final Duration IDLE = Duration.ofSeconds(2);
 
-    /** A place where more chunks had to stay is not swept again until the next start, because each sweep asks about all of them. */
+    /** If a sweep has to keep more chunks, it is not repeated until the next start, because each sweep asks about all of them. */
     private static final int MAX_KEPT_TO_RETRY = 100;
 
     private final NodeId node;
@@ -61,22 +61,22 @@ public final class StrayChunks implements RepairStep {
     private final ChunkStores stores;
     private final Supplier<ClusterMap> maps;
 
-    /** Disks that nobody has gone through since the start. */
+    /** The disks that have not been scanned since startup. */
     private final Deque<DiskId> unscanned = new ArrayDeque<>();
 
     private @Nullable ExtentId scannedUpTo;
 
-    /** Where volumes were that have left. */
+    /** The volumes that have left a disk and wait for a sweep. */
     private final Set<VolumeOnDisk> left = new LinkedHashSet<>();
 
-    /** Places where a few chunks had to stay. They are swept again when the map changes, as their slots may have been repaired by then. */
+    /** Sweeps that had to keep a few chunks. They are repeated when the map changes, because the slots may have been repaired by then. */
     private final Set<VolumeOnDisk> unfinished = new LinkedHashSet<>();
 
     private @Nullable VolumeOnDisk sweeping;
     private @Nullable ExtentId sweptUpTo;
     private int kept;
 
-    /** Told once, as it can stay for days. */
+    /** The last obstacle. It is logged only once, because it can last for days. */
     private @Nullable String lastObstacle;
 
     private Set<Slot> slots = new HashSet<>();
@@ -91,7 +91,7 @@ public final class StrayChunks implements RepairStep {
         }
     }
 
-    /** @param stores of all nodes, to ask who has a volume's chunks now */
+    /** @param stores the chunk stores of all nodes, which confirm that the present members have the chunks */
     public StrayChunks(NodeId node, OwnChunks own, ChunkStores stores, Supplier<ClusterMap> maps) {
         this.node = node;
         this.own = own;
@@ -134,7 +134,7 @@ public final class StrayChunks implements RepairStep {
         }
     }
 
-    /** Behind the others; a failed disk is gone through again after the start that finds it well. */
+    /** Moves an entry to the end of its queue. A failed disk is dropped, and is scanned again after a start that finds it healthy. */
     private static <T> void postpone(Collection<T> waiting, T failed, ChunkException why) {
         waiting.remove(failed);
         if (why.error() != ChunkError.DISK_FAILED) {
@@ -173,7 +173,7 @@ public final class StrayChunks implements RepairStep {
         seenRevision = map.revision();
     }
 
-    /** A volume that has changed twice since the last look may have come to a disk and left it again. */
+    /** A volume that has changed twice since the last map may have moved to a local disk and away again. */
     private void followEpochs(ClusterMap map, List<DiskId> disks) {
         Map<VolumeId, Long> epochs = new HashMap<>();
         for (Volume volume : map.volumes().values()) {
@@ -203,7 +203,7 @@ public final class StrayChunks implements RepairStep {
         Volume volume = map.volumes().get(volumeOnDisk.volume());
         if (volume != null) {
             try {
-                // A writer with an old map would leave more here.
+                // Without the fence, a writer with an old map could add more chunks here.
                 own.fence(volumeOnDisk.disk(), volume.id(), volume.epoch());
             } catch (ChunkException e) {
                 LOG.debug("disk {} isn't fenced: {}", volumeOnDisk.disk(), e.getMessage());
@@ -270,9 +270,9 @@ public final class StrayChunks implements RepairStep {
     }
 
     /**
-     * Whether the member that should have a chunk has it, and nothing depends on this one.
+     * Whether the slot's member has the chunk, so that the stray copy is not needed.
      *
-     * @param canBeRepaired whether enough other members answer to make the slot's chunk again
+     * @param canBeRepaired whether enough other members answer to repair the slot's chunk
      */
     private boolean isInItsSlot(Volume volume, ChunkDescriptor descriptor, boolean canBeRepaired)
             throws ChunkException {
@@ -317,11 +317,11 @@ public final class StrayChunks implements RepairStep {
         }
     }
 
-    /** Looks for what left while this process wasn't there. */
+    /** Scans one page of a disk for volumes that moved away while this process was not running. */
     private void scanDisk(ClusterMap map, DiskId disk) throws ChunkException {
         List<ChunkDescriptor> page = own.list(disk, scannedUpTo, Long.MAX_VALUE, PAGE);
         for (ChunkDescriptor chunk : page) {
-            // An unknown volume is a new one, or this map is old.
+            // An unknown volume is skipped: it is new, or this map is outdated.
             if (isStray(disk, chunk.address())
                     && map.volumes().containsKey(chunk.address().volume())) {
                 left.add(new VolumeOnDisk(disk, chunk.address().volume()));

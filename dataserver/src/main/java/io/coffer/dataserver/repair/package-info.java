@@ -1,4 +1,4 @@
-/** Repair: copies or rebuilds from other nodes what this node should have and lacks, and deletes what has moved away. */
+/** Repair on a dataserver: copies or rebuilds missing chunks from other nodes, and deletes the chunks of volumes that have moved away. */
 @NullMarked
 package io.coffer.dataserver.repair;
 

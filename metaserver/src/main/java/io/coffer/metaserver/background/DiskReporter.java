@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries what nodes say of their disks into the cluster map: when it has changed so much that placement should know, and now and then
- * while a disk is written to, as its sequence tells an old image from the disk.
+ * Commits the nodes' disk statuses to the cluster map. It does so when a change is large enough to matter for placement, and periodically
+ * while a disk is written to, because the recorded sequence distinguishes the disk from an old image of it.
  */
 final class DiskReporter implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(DiskReporter.class);
@@ -33,10 +33,10 @@ final class DiskReporter implements Step {
     private final Ticker ticker;
     private final Map<DiskId, Reported> reported = new HashMap<>();
 
-    /** Since when nodes haven't named disks that they had. */
+    /** The time since which each disk has been absent from its node's reports. */
     private final Map<DiskId, Long> unnamedSinceNanos = new HashMap<>();
 
-    /** What a node says of its disks; nothing if it isn't there. */
+    /** Supplies the statuses of a node's disks; none if the node is away. */
     @FunctionalInterface
     interface Statuses {
         List<DiskStatus> of(Node node);
@@ -81,7 +81,10 @@ final class DiskReporter implements Step {
         return Progress.DONE;
     }
 
-    /** The node says the same when it starts; this is for what was reported late, by its life before. */
+    /**
+     * Marks disks as failed that their node no longer reports. The node does the same at startup, but a late report from its previous process
+     * can undo that.
+     */
     private void giveUpUnnamed(List<Disk> disks, List<DiskStatus> named)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         for (Disk known : disks) {

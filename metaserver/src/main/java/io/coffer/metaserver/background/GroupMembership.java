@@ -28,15 +28,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Works towards the members that the cluster map intends for the metadata groups, on the system group's leader: plans new groups and
- * members, and has each group make its moves ({@link GroupWork}). A group is founded only while the map says so, by the one member it has
- * then; whoever joins later starts empty and is taken in by the others.
+ * Reconciles the metadata groups with their intended members in the cluster map, on the system group's leader. It plans new groups and
+ * members, and lets each group make its membership changes ({@link GroupWork}). A group is created only while the map says so, by its single
+ * member at that time; later members start empty and are added by the others.
  *
- * <p>A member that answers but has nothing of the group any more, because it lost its disk, must not vote as who it was: it is let go, and
- * taken in again like any other. So is a member with damaged files, as long as the group has an intact one.
+ * <p>A member that answers but has lost the group's state with its disk must not vote under its old identity. It is removed and added again
+ * like a new member. So is a member with damaged files, as long as the group has an intact one.
  *
- * <p>A move may take minutes, as a new member receives the group's whole state. So groups move side by side, and a group that is slow has
- * its next move when it has ended this one.
+ * <p>A change may take minutes, because a new member receives the group's entire state. Groups therefore change in parallel, and a slow group
+ * gets its next change when it has finished the present one.
  */
 final class GroupMembership implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMembership.class);
@@ -49,7 +49,7 @@ final class GroupMembership implements Step {
     private final Duration patience;
     private final Map<GroupId, Moves> moves = new HashMap<>();
 
-    /** Who was behind in each group whose leader told, as of the last run: once more, and the map says so. */
+    /** The members that each group's leader reported as behind in the last run. A second report in a row is committed to the map. */
     private Map<GroupId, Set<NodeId>> behind = Map.of();
 
     /**
@@ -124,7 +124,7 @@ final class GroupMembership implements Step {
             intend(map, intent.get());
             map = calls.map();
         }
-        // Before the look, which must show what the last move of each has changed.
+        // This comes before the poll, which must show the effect of each group's last move.
         List<MetadataGroup> idle = map.groups().values().stream()
                 .filter(group -> !movesOf(group).areUnderWay())
                 .toList();
@@ -141,7 +141,7 @@ final class GroupMembership implements Step {
         return moves.computeIfAbsent(group.id(), id -> new Moves());
     }
 
-    /** Whether one of them has changed something; one that takes long is not waited for. */
+    /** Whether any of the moves has changed something. A slow move is not awaited. */
     private boolean anyMoved(List<CompletableFuture<Boolean>> begun) throws InterruptedException {
         try {
             CompletableFuture.allOf(begun.toArray(CompletableFuture[]::new))
@@ -154,7 +154,7 @@ final class GroupMembership implements Step {
         return begun.stream().anyMatch(move -> move.getNow(false));
     }
 
-    /** Unless an operator has changed the members meanwhile: then the next run plans again. */
+    /** Commits the plan, unless an operator has changed the members meanwhile. The next run then plans again. */
     private void intend(ClusterMap map, MetadataGroup intent)
             throws MetadataUnavailableException, InterruptedException {
         MetadataGroup before = map.groups().get(intent.id());
@@ -165,7 +165,7 @@ final class GroupMembership implements Step {
         }
     }
 
-    /** Asks all metaservers at once, as one that hangs is waited for. */
+    /** Asks all metaservers in parallel, because a hung one costs a full timeout. */
     private HostedGroups look(ClusterMap map) throws InterruptedException {
         Map<Node, CompletableFuture<Optional<GroupHost.Status>>> asked = new HashMap<>();
         for (Node node : map.nodes().values()) {
@@ -197,7 +197,7 @@ final class GroupMembership implements Step {
         return Optional.empty();
     }
 
-    /** Has the map say which members are behind: that they are if it lasts, that they aren't any more at once. */
+    /** Records in the map which members are behind: a lag once it persists, and its end at once. */
     private void note(HostedGroups look) throws MetadataUnavailableException, RefusedException, InterruptedException {
         Map<GroupId, Set<NodeId>> before = behind;
         Map<GroupId, Set<NodeId>> current = new HashMap<>();

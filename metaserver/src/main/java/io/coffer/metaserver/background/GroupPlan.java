@@ -17,8 +17,9 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * Which metaservers should have which groups: pure. Every group grows to its {@link GroupSize} as metaservers come, over as many failure domains as it can, and the leaders are spread
- * over its members. Members that are away stay: whether one is replaced is for an operator to say.
+ * Plans the placement of metadata groups on metaservers: a pure function of the cluster map. As metaservers are added, every group grows to
+ * its {@link GroupSize} over as many failure domains as possible, and leadership is balanced among the members. Absent members stay, because
+ * only an operator decides to replace one.
  */
 final class GroupPlan {
     private final ClusterMap map;
@@ -32,7 +33,7 @@ final class GroupPlan {
         this.bucketGroups = bucketGroups;
     }
 
-    /** The next change of intent; empty when all is as it should be, or nobody is there to make it so. */
+    /** Returns the next change of a group's intended members; empty if none is needed or no metaserver is available for it. */
     Optional<MetadataGroup> next() {
         for (MetadataGroup group : groups()) {
             Optional<NodeId> more = newMember(group);
@@ -51,7 +52,7 @@ final class GroupPlan {
         return spread();
     }
 
-    /** A group of three takes a fourth member only if a fifth is there too, because four bear no more losses than three. */
+    /** A group of three gets a fourth member only if a fifth is available too, because four tolerate no more failures than three. */
     private Optional<NodeId> newMember(MetadataGroup group) {
         List<Node> others =
                 available().filter(node -> !group.members().contains(node.id())).toList();
@@ -73,8 +74,8 @@ final class GroupPlan {
     }
 
     /**
-     * Lets a member lead that should lead at least two groups fewer than the one that leads now; not before all groups exist. The system
-     * group's leader moves last: it is the one that does all this, and who knows of everybody's heartbeats.
+     * Once all groups exist, moves a preferred leadership to a member that has at least two fewer than the present leader. The system group's
+     * leader moves last, because it runs this plan and holds the heartbeats of all nodes.
      */
     private Optional<MetadataGroup> spread() {
         if (groups().stream().anyMatch(MetadataGroup::founding)) {

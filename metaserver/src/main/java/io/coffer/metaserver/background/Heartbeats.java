@@ -20,30 +20,30 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last heartbeat of each node, in the memory of the system group's leader, and what time it is for the cluster: the median of the
- * nodes' clocks, so that no single one can move it. Thread-safe.
+ * Holds the last heartbeat of each node, in the memory of the system group's leader. It also computes the cluster time as the median of the
+ * nodes' clocks, so that no single clock can move it. Thread-safe.
  */
 public final class Heartbeats {
-    /** What is answered while nobody can say what time it is. */
+    /** The reply while the cluster time is unknown. */
     static final long UNKNOWN = 0;
 
-    /** For so many nodes that are up, the median is found anew with each further heartbeat: sorting all clocks for each takes the square of them. */
+    /** The median is recomputed after one heartbeat per this many live nodes. Sorting all clocks for every heartbeat would cost quadratic time. */
     private static final int NODES_PER_HEARTBEAT = 32;
 
     private final Ticker ticker;
     private final ClusterClock clock;
     private final Map<NodeId, Heard> heard = new ConcurrentHashMap<>();
 
-    /** The nodes that are up, by the map; null until this server has looked at it since it began to lead. */
+    /** The nodes that are up in the map; null until this server has read the map as leader. */
     private volatile @Nullable Set<NodeId> voters;
 
-    /** Of the clocks from this host's; null if it has to be found anew. */
+    /** The median offset of the clocks from this host's; null if it has to be recomputed. */
     private @Nullable OptionalLong median;
 
-    /** Heartbeats since it was found. */
+    /** The number of heartbeats since the median was computed. */
     private int heartbeats;
 
-    /** @param offsetMillis of its clock from this host's */
+    /** @param offsetMillis the offset of the node's clock from this host's */
     private record Heard(long atNanos, List<DiskStatus> disks, long offsetMillis) {}
 
     public Heartbeats(Ticker ticker, ClusterClock clock) {
@@ -54,7 +54,7 @@ public final class Heartbeats {
     /** Returns the cluster's time of day, or {@link #UNKNOWN}. */
     public long received(Heartbeat heartbeat) {
         long own = clock.ownMillis();
-        // A node that isn't on the map is forgotten by the next look at it; until then this is the bound.
+        // A node that is not in the map is dropped at the next poll. Until then, this limit bounds the memory.
         if (heard.size() < Limits.NODES || heard.containsKey(heartbeat.node())) {
             heard.put(heartbeat.node(), new Heard(ticker.nanos(), heartbeat.disks(), heartbeat.millis() - own));
         }
@@ -80,8 +80,8 @@ public final class Heartbeats {
     }
 
     /**
-     * A node that wasn't heard lately votes for what this host takes for right: one that has just begun to lead would follow whoever
-     * speaks first. If this host itself was never told, there is no saying before most nodes are heard.
+     * A node without a recent heartbeat counts with the offset that this host already knows; otherwise a new leader would follow the first
+     * node that reports. If this host knows no offset, the time is unknown until a majority of the nodes has reported.
      */
     private OptionalLong medianOffsetMillis() {
         Set<NodeId> all = voters;
@@ -108,7 +108,7 @@ public final class Heartbeats {
                 known));
     }
 
-    /** Of an even number, the middle one that is nearer to what is known; that itself, of none. */
+    /** For an even count, returns the middle value that is nearer to the known offset. Without values, returns the known offset. */
     private static long median(long[] sorted, long known) {
         if (sorted.length == 0) {
             return known;
@@ -118,7 +118,7 @@ public final class Heartbeats {
         return Math.abs(upper - known) < Math.abs(lower - known) ? upper : lower;
     }
 
-    /** When the node was last heard, on the ticker; empty if it wasn't since this server has led. */
+    /** Returns the ticker time of the node's last heartbeat; empty if none has arrived since this server became the leader. */
     Optional<Long> lastHeardNanos(NodeId node) {
         return Optional.ofNullable(heard.get(node)).map(Heard::atNanos);
     }
@@ -131,13 +131,13 @@ public final class Heartbeats {
         return silence;
     }
 
-    /** A dataserver's disks as it last saw them; empty if it has not said. */
+    /** Returns the disk statuses in a dataserver's last heartbeat; empty if there is none. */
     List<DiskStatus> disks(NodeId node) {
         Heard last = heard.get(node);
         return last == null ? List.of() : last.disks();
     }
 
-    /** Takes note of which nodes there are. */
+    /** Updates the set of nodes from the map. */
     void follow(ClusterMap map) {
         heard.keySet().retainAll(map.nodes().keySet());
         vote(map.nodes().values().stream()

@@ -94,10 +94,10 @@ final class Limits {
     /** A member that stays behind for this long on a full or read-only disk moves. One that lacks nothing is current sooner. */
     static final Duration STALLED_AFTER = Duration.ofSeconds(20);
 
-    /** Members that one disk fills from the start at one time: more would only share its bandwidth, and be exposed for longer. */
+    /** The empty members that one disk fills at a time. More would only share its bandwidth, and each would lack redundancy for longer. */
     static final int FILLING_PER_DISK = 2;
 
-    /** The same for members of volumes that can bear no further loss. */
+    /** The higher limit for members of volumes that tolerate no further failure. */
     static final int URGENT_FILLING_PER_DISK = 2 * FILLING_PER_DISK;
 
     /** Deletes in one command of a lifecycle scan: one to two milliseconds of a group's time, which is all that a request waits for it. */

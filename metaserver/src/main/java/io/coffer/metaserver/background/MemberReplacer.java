@@ -10,7 +10,7 @@ import io.coffer.common.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries {@link Replacements} out. The new members fill themselves. */
+/** Commits the moves that {@link Replacements} plans. The dataservers of the new members then fill them. */
 final class MemberReplacer implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(MemberReplacer.class);
 

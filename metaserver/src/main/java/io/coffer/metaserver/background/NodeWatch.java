@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Commits what the heartbeats say of the nodes, when that changes. A node that was not heard yet gets a full period before it is
- * called absent: from when this server began to lead, or the node registered.
+ * The failure detector: it commits changes of the nodes' states, based on their heartbeats. A node without a heartbeat so far gets a full
+ * timeout, counted from when this server became the leader or the node registered.
  */
 final class NodeWatch implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
@@ -31,13 +31,13 @@ final class NodeWatch implements Step {
 
     private boolean led;
 
-    /** What was seen of each node in this time of leading. */
+    /** The observations of each node during this term as leader. */
     private final Map<NodeId, Seen> seen = new HashMap<>();
 
-    /** @param fromNanos since when silence counts, if no heartbeat was heard since */
+    /** @param fromNanos the start of the timeout, unless a heartbeat has arrived since */
     private record Seen(Node.State state, long fromNanos) {}
 
-    /** @param lostAfter for how long a node is silent before its volumes get other members */
+    /** @param lostAfter how long a node may be silent before its members are replaced */
     NodeWatch(Calls calls, Groups groups, Heartbeats heartbeats, Ticker ticker, Duration lostAfter) {
         this.calls = calls;
         this.groups = groups;

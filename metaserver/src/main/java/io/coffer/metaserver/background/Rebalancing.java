@@ -19,8 +19,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Finds a better disk for one member of a volume that was made when the cluster was smaller, or whose nodes were relocated. A move either takes a
- * member out of a site where it must not be or of a domain that has more than the rule allows, or keeps the rule and leaves the volume less crowded. So the moves come to an end.
+ * Finds a better disk for one member of a volume that was created when the cluster was smaller, or whose nodes were relocated. A move either
+ * corrects a violation of the placement rule (a forbidden site or an overfull domain), or satisfies the rule and makes the volume less
+ * crowded. Rebalancing therefore terminates.
  */
 final class Rebalancing {
     private final DiskChoice choice;
@@ -59,7 +60,7 @@ final class Rebalancing {
         boolean breaksRule = !spread.admits(leaving, others);
         long crowding = spread.crowding(leaving, others);
         long bytes = room.meanBytes(leaving);
-        // All disks of a node that are no members are equally far from the members.
+        // All disks of a node that are not members are equally far from the members.
         Map<NodeId, Boolean> isBetter = new HashMap<>();
         return choice.best(
                 spread,
@@ -74,7 +75,7 @@ final class Rebalancing {
                                         && (breaksRule || spread.crowding(disk.id(), others) < crowding)));
     }
 
-    /** The crowding of the best volume that the usable disks allow, which spares the search for all volumes that are as good. */
+    /** Returns the lowest crowding that the usable disks allow. Volumes that already reach it need no search. */
     private long leastCrowding(VolumeKind kind) {
         Spread spread = choice.spread(kind);
         List<DiskId> chosen = new ArrayList<>();

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Follows the repair of the whole cluster on the leader of the system group, for its metrics and its log. Steps are for one thread. */
+/** Monitors the repair of the whole cluster on the leader of the system group, for metrics and the log. One thread runs the steps. */
 final class RepairWatch implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(RepairWatch.class);
 
@@ -46,7 +46,7 @@ final class RepairWatch implements Step {
         this.nextLineNanos = ticker.nanos() + FIRST_LINE_AFTER.toNanos();
     }
 
-    /** The last outlook; empty where this server does not lead, or could not find out. For any thread. */
+    /** Returns the last outlook; empty if this server is not the leader or the last poll failed. Any thread may call it. */
     Optional<RepairOutlook> outlook() {
         return Optional.ofNullable(last);
     }

@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes failed disks off the cluster map once an operator has called them lost and no volume uses them, and placeholders once a disk is at their
- * path. A real disk stays although another one has its path: the mounts may have shifted, and it keeps the vacated mount point from becoming a disk.
+ * Removes failed disks from the cluster map once an operator has declared them lost and no volume uses them, and placeholders once a disk is
+ * at their path. A real disk stays even if another one has its path: the mounts may have shifted, and its entry keeps the vacated mount point
+ * from becoming a disk.
  */
 final class ReplacedDisks implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(ReplacedDisks.class);

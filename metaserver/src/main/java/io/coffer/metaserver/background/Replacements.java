@@ -24,14 +24,14 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Which members of volumes get another disk: those that are gone, those whose disk is too full for them, those of nodes that an operator wants
- * empty, and those that {@link Rebalancing} finds a better place for. A pure function of the cluster map and the stalled members. No move ever adds
- * a member to a domain that has as many as the rule allows.
+ * Plans which volume members move to another disk: those that are gone, those on a disk that is too full, those on draining nodes, and those
+ * for which {@link Rebalancing} finds a better disk. A pure function of the cluster map and the stalled members. No move adds a member to a
+ * failure domain that already has the maximum.
  *
- * <p>All gone members of a volume are replaced at once, but only while the others can fill the new disks: without sources a new disk would gain
- * nothing, and the one that comes back is worth more. Other members move one at a time;
- * until the new one is current, the old disk keeps its chunks and is read as the member's previous place.
- * If the new disk goes before that, the old one may have the member again: it lacks the least, and no other may be left.
+ * <p>All gone members of a volume are replaced at once, but only while the others can fill the new disks. Without sources a new disk gains
+ * nothing, and the old one is worth more if it returns. Other members move one at a time. Until the new member is current, the old disk keeps
+ * its chunks and serves reads as the member's previous location. If the new disk fails before then, the member may return to the old one,
+ * which lacks the least and may be the only disk left.
  */
 final class Replacements {
     private final ClusterMap map;
@@ -40,7 +40,7 @@ final class Replacements {
     private final Set<StalledMembers.Slot> stalled;
     private final Map<DiskId, Integer> filling = new HashMap<>();
 
-    /** New disks for members of one volume: what to give UpdateVolume. */
+    /** New disks for members of one volume, as the argument of UpdateVolume. */
     record Move(Volume before, Volume after) {
         /** The slots that change. */
         List<Integer> indexes() {
@@ -54,8 +54,8 @@ final class Replacements {
     }
 
     /**
-     * @param moves repairs before drains before better spreads, and the volumes with the least redundancy first
-     * @param waiting volumes whose members have to move and can't now: until a disk is free, far enough from the others, and sources are there
+     * @param moves in the order of repairs, drains and rebalancing, and the volumes with the least redundancy first
+     * @param waiting the number of volumes whose members have to move, but lack sources or a free disk that is far enough from the others
      */
     record Plan(List<Move> moves, int waiting) {
         Plan {
@@ -71,7 +71,7 @@ final class Replacements {
         DRAINING
     }
 
-    /** @param slots those that may get another disk now */
+    /** @param slots the slots that may get another disk now */
     private record Request(Volume volume, Reason reason, int spare, List<Integer> slots) {}
 
     private Replacements(ClusterMap map, Set<StalledMembers.Slot> stalled) {
@@ -92,7 +92,7 @@ final class Replacements {
         }
     }
 
-    /** @param limit of the moves */
+    /** @param limit the maximum number of moves */
     static Plan of(ClusterMap map, Set<StalledMembers.Slot> stalled, int limit) {
         return new Replacements(map, stalled).plan(limit);
     }
@@ -122,7 +122,7 @@ final class Replacements {
         return new Plan(moves, waiting);
     }
 
-    /** A volume may have several, so that a member without a place to go does not hold up the others. */
+    /** A volume may have several requests, so that a member without a target disk does not block the others. */
     private List<Request> requests(Volume volume) {
         List<Integer> gone = new ArrayList<>();
         List<Integer> tooFull = new ArrayList<>();
@@ -180,9 +180,9 @@ final class Replacements {
     }
 
     /**
-     * A slot remembers only one previous place, so a member that moves for the second time gives up the chunks on its present disk. The other
-     * slots must then be enough to rebuild them. A current one has every extent. Among those that are behind and have lost nothing, an extent
-     * is missing on no more than a write may leave out.
+     * A slot remembers only one previous disk, so a member that moves for the second time gives up the chunks on its present disk. The other
+     * slots must then suffice to rebuild them. A current slot has every extent. Among the slots that are behind but have lost nothing, an
+     * extent is missing on at most as many as a write may omit.
      */
     private boolean mayMoveAgain(Volume volume, Member member) {
         List<Member> others = answeringOthers(volume, member);
@@ -214,9 +214,9 @@ final class Replacements {
     }
 
     /**
-     * Members that are behind have most chunks, so they may be enough to fill a new disk. That is tried only if the gone disk can be remembered
-     * as the slot's previous place, because it may have chunks that turn out to be needed, or if the others are sure to be enough. While
-     * no member is current, they get time to catch up first, unless one of them is stalled.
+     * Whether a gone member may be replaced. Members that are behind have most chunks, so they may suffice to fill a new disk. That is tried
+     * only if the gone disk can be remembered as the slot's previous disk, because its chunks may turn out to be needed, or if the others are
+     * certain to suffice. While no member is current, they get time to catch up first, unless one of them is stalled.
      */
     private boolean mayReplace(Volume volume, Member member) {
         if (member.previous() != null) {
@@ -232,7 +232,7 @@ final class Replacements {
         return current >= 1 || hasStalledSource ? slotsWithSource(volume) >= needed : isUnprovable(volume);
     }
 
-    /** A slot whose member went during a move can still be read at its previous place. */
+    /** A slot whose member was lost during a move can still be read from its previous disk. */
     private long slotsWithSource(Volume volume) {
         return volume.members().stream()
                 .filter(member ->
@@ -241,8 +241,8 @@ final class Replacements {
     }
 
     /**
-     * Whether the members that are left can be read, but are too few to prove that they missed no write. None of them will be current until a
-     * disk comes back or is abandoned, and what they have must not go without redundancy for so long.
+     * Whether the remaining members can be read, but are too few to prove that they missed no write. None of them becomes current until a disk
+     * returns or is declared lost, and their data must not stay without redundancy for that long.
      */
     private boolean isUnprovable(Volume volume) {
         long left = volume.members().stream()
@@ -261,7 +261,7 @@ final class Replacements {
     }
 
     private Optional<Move> toMove(Request request) {
-        // A volume that the next loss would hurt does not queue behind those that have more left.
+        // A volume that tolerates no further failure does not queue behind those with more redundancy.
         boolean isUrgent = request.reason() != Reason.DRAINING && request.spare() <= 0;
         int maxFilling = isUrgent ? Limits.URGENT_FILLING_PER_DISK : Limits.FILLING_PER_DISK;
         Volume after = request.volume();
@@ -279,9 +279,9 @@ final class Replacements {
     }
 
     /**
-     * Takes a disk with ample room, or else one that the member fits on, and waits if such a disk is busy. The member's size is an estimate
-     * that must not prevent a repair or a drain, so these finally take any disk with room. A stalled member does not: it would leave a part of
-     * itself on one disk after the other.
+     * Chooses a disk with ample room, or else one that the member fits on, and waits if such a disk is busy. The member's size is an estimate
+     * that must not prevent a repair or a drain, so these finally accept any disk with room. A stalled member does not, because it would leave
+     * a partial copy on one disk after another.
      */
     private Optional<Disk> target(Volume volume, int index, Reason reason, long bytes, int maxFilling) {
         Predicate<Disk> isFree = disk -> canFill(disk, maxFilling);
@@ -293,7 +293,7 @@ final class Replacements {
         return waits ? Optional.empty() : best.or(() -> target(volume, index, isFree));
     }
 
-    /** Gone members count for the rule until they are replaced, as they may come back. A member may always stay in the domain that it is in. */
+    /** Gone members count for the placement rule until they are replaced, because they may return. A member may always stay in its present domain. */
     private Optional<Disk> target(Volume volume, int index, Predicate<Disk> allowed) {
         DiskId leaving = volume.members().get(index).disk();
         List<DiskId> taken = new ArrayList<>(List.of(leaving));
@@ -321,7 +321,7 @@ final class Replacements {
                         && (spread.admits(disk.id(), others) || spread.together(disk.id(), leaving)));
     }
 
-    /** These moves can wait, so they go only to disks that fill nothing else. */
+    /** These moves can wait, so they go only to disks that are not filling another member. */
     private List<Move> rebalance(List<Volume> volumes, int limit) {
         Rebalancing rebalancing = new Rebalancing(choice, room);
         List<Move> moves = new ArrayList<>();

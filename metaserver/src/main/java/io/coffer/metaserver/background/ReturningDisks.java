@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BiPredicate;
 
-/** Notices the disks that have come back between two looks at the cluster map. Used by one thread. */
+/** Detects the disks that have returned between two polls of the cluster map. Used by one thread. */
 final class ReturningDisks {
     private final BiPredicate<ClusterMap, Disk> isAway;
     private Set<DiskId> away = Set.of();
@@ -31,7 +31,7 @@ final class ReturningDisks {
         });
     }
 
-    /** The disks that were away at the last look and are present in this map. */
+    /** Returns the disks that were away in the previous map and are present in this one. */
     Set<DiskId> look(ClusterMap map) {
         Set<DiskId> returned = new HashSet<>();
         Set<DiskId> stillAway = new HashSet<>();

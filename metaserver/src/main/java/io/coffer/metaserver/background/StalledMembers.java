@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the members that cannot catch up because their disk takes no writes. One look at the cluster map cannot tell: every member is behind
- * after a start until it has compared itself, and one that lacks nothing needs no room for that. Used by one thread.
+ * Finds the members that cannot catch up because their disk refuses writes. A single cluster map cannot show this: after a restart every
+ * member is behind until it has compared itself, and one that lacks nothing needs no space for that. Used by one thread.
  */
 final class StalledMembers {
     private final Ticker ticker;
@@ -29,7 +29,7 @@ final class StalledMembers {
         this.ticker = ticker;
     }
 
-    /** Takes note of a map, and returns the members that are stalled in it. */
+    /** Records a map, and returns the members that are stalled in it. */
     Set<Slot> of(ClusterMap map) {
         long now = ticker.nanos();
         Map<Slot, Long> waiting = new HashMap<>();
@@ -55,7 +55,7 @@ final class StalledMembers {
         return stalled;
     }
 
-    /** Called while nobody looks at the map, when members may catch up and fall behind again unseen. */
+    /** Forgets all observations. Called while the map is not watched, because members may then catch up and fall behind again unseen. */
     void forget() {
         sinceNanos = Map.of();
     }

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the volumes that are missing, as nodes and disks come: for each kind that a policy asks for, some per step. In a store of one process it also gives
- * volumes the copies that they lack, once the disk is there that was missing when the store started.
+ * Creates the missing volumes of each kind that a policy needs, a few per step, as nodes and disks are added. In a single-node deployment it
+ * also adds replicas to volumes once a disk appears that was missing at the start.
  */
 final class VolumeKeeper implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeKeeper.class);

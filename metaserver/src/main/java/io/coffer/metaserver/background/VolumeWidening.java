@@ -17,15 +17,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which volumes have fewer copies than the policy wants, because they were made when there were fewer disks, and which disks get the copies
- * that are missing: a pure function of the cluster map. Volumes are never made narrower, and those of a kind that some policy asks for stay as
- * they are.
+ * Plans additional replicas for volumes that have fewer than the policy requires, because they were created when there were fewer disks: a
+ * pure function of the cluster map. Volumes never become narrower, and those of a kind that some policy needs stay unchanged.
  *
- * <p>A volume gets no more new members at a time than leave one of those that have everything in each write quorum, and no further ones while
- * these are being filled. Otherwise no member could prove that it has everything once a new disk is lost and the store was restarted
- * meanwhile, and without such a member the lost disk isn't replaced.
+ * <p>A volume grows in steps that leave one of its existing members in every write quorum, and only after the members of the last step are
+ * filled. Otherwise, after the loss of a new disk and a restart, no member could prove that it is complete, and without such a member the lost
+ * disk is not replaced.
  *
- * <p>Only a store of one process does this: in a cluster, metaservers of an earlier release would refuse what newer ones accept.
+ * <p>Only a single-node deployment does this. In a cluster, metaservers of an earlier release would refuse the commands that newer ones
+ * accept.
  */
 final class VolumeWidening {
     private final DiskChoice choice;
@@ -35,12 +35,12 @@ final class VolumeWidening {
         map.volumes().values().forEach(volume -> choice.count(volume.members()));
     }
 
-    /** The volumes as they should be, to be given to UpdateVolume with the epoch that they have. */
+    /** Returns the widened volumes with their present epochs, as arguments of UpdateVolume. */
     static List<Volume> of(ClusterMap map, ProtectionPolicy configured) {
         ProtectionScheme.Replicated wanted = switch (configured.large()) {
             case ProtectionScheme.Replicated copies -> copies;
-            // Older objects are not coded. More copies than a store has by itself could fill the disks that the code is
-            // to relieve.
+            // Existing objects are not converted to the code. More replicas than the automatic number could fill the
+            // disks that the code is meant to relieve.
             case ProtectionScheme.ErasureCoded code -> ProtectionScheme.automaticCopies(code.losses() + 1);
         };
         Set<VolumeKind> asked = WantedVolumes.kinds(map, List.of(configured));
@@ -51,7 +51,7 @@ final class VolumeWidening {
                         && VolumeKind.of(volume).equals(VolumeKind.of(now))
                         && !asked.contains(VolumeKind.of(volume))
                         && volume.members().stream().noneMatch(Member::isBehindFromTheStart)
-                        // With a disk missing nobody can tell when the new members have everything.
+                        // With a disk missing, the new members could not prove that they are complete.
                         && volume.members().stream().noneMatch(member -> map.isGone(member.location())))
                 .sorted(Comparator.comparing(Volume::id))
                 .flatMap(volume -> widening.widen(volume, next(volume, wanted)).stream())
@@ -83,7 +83,7 @@ final class VolumeWidening {
             members.add(new Member(disk.get().node(), disk.get().id()));
             choice.count(disk.get().id(), members);
         }
-        // New objects go only where the policy is kept already.
+        // New objects go only to volumes that already satisfy the policy.
         return Optional.of(new Volume(volume.id(), volume.epoch(), wanted.toString(), wanted, volume.state(), members));
     }
 

@@ -18,7 +18,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The kinds of volume that the policies ask for, and the making of those that {@link VolumePlan} misses. */
+/** Determines the kinds of volume that the policies need, and creates the volumes that {@link VolumePlan} finds missing. */
 final class WantedVolumes {
     private static final Logger LOG = LoggerFactory.getLogger(WantedVolumes.class);
 
@@ -33,9 +33,9 @@ final class WantedVolumes {
     }
 
     /**
-     * Creates volumes that are missing. Coded ones wait until the cluster has the version that knows them.
+     * Creates missing volumes. Erasure-coded ones wait until the cluster version supports them.
      *
-     * @param limit of the volumes of each kind
+     * @param limit the maximum number of volumes of each kind
      * @return whether any were created
      */
     static boolean create(Calls calls, ClusterMap map, List<ProtectionPolicy> configured, int limit)

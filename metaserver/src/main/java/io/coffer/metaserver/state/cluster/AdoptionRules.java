@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives disks to another node. Invariants: a disk is never taken from a node that is using it; its members keep their slots, and are behind until
- * they have compared themselves; the path that it leaves keeps a placeholder.
+ * Transfers disks to another node. Invariants: a disk is never taken from a node that is using it; its members keep their slots, and are
+ * behind until they have compared themselves; its former path keeps a placeholder.
  */
 final class AdoptionRules {
     private AdoptionRules() {}

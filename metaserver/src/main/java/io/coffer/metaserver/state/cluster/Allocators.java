@@ -6,11 +6,11 @@ import io.coffer.common.id.VolumeId;
 import io.coffer.metaserver.store.Transaction;
 import io.coffer.proto.metadata.RowMessages;
 
-/** The ids the system group has handed out, in ascending order, never again; and the revision of its cluster map. */
+/** The last ids that the system group has allocated, and the revision of its cluster map. Ids ascend and are never reused. */
 public record Allocators(long lastBucket, long lastPartition, long lastVolume, long clusterRevision) {
     public static final Allocators NONE = new Allocators(0, 0, 0, 0);
 
-    /** After a bucket with its first partition. */
+    /** Allocates the ids of a bucket and its first partition. */
     public Allocators nextBucket() {
         return new Allocators(lastBucket + 1, lastPartition + 1, lastVolume, clusterRevision);
     }

@@ -26,10 +26,10 @@ import java.util.function.Supplier;
 public final class ClusterQueries {
     private final Supplier<Map<NodeId, KnownVersions>> nodeVersions;
 
-    /** The last cluster map that was read: every change of its rows makes a new revision. */
+    /** The last cluster map that was read. It is valid while the revision is unchanged, because every change of a row raises the revision. */
     private volatile ClusterMap clusterMap = ClusterMap.EMPTY;
 
-    /** @param nodeVersions tells which versions of the cluster each node knows */
+    /** @param nodeVersions supplies the cluster versions that each node supports */
     public ClusterQueries(Supplier<Map<NodeId, KnownVersions>> nodeVersions) {
         this.nodeVersions = nodeVersions;
     }

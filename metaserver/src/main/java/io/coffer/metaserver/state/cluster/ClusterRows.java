@@ -57,7 +57,7 @@ public final class ClusterRows {
 
     public static final byte[] DEFAULT_POLICY_ROW = Keys.utf8("default-policy");
 
-    /** How often writes have passed a member of a volume by. */
+    /** The number of times that a member has been marked as behind. */
     public static final Table<Long> MEMBER_MARKS = new Table<>(Family.CLUSTER, ScalarRows.NUMBER);
 
     /** How often a slot of a volume may have lost chunks. The row is absent until the first time. */
@@ -102,27 +102,27 @@ public final class ClusterRows {
         return Keys.utf8("p" + name);
     }
 
-    /** The policy's name in a row's key that {@link #policy} made. */
+    /** Extracts the name from a key made by {@link #policy}. */
     public static String policyOf(byte[] row) {
         return new String(row, 1, row.length - 1, StandardCharsets.UTF_8);
     }
 
-    /** The node of a row's key that {@link #node} or {@link #removedNode} made. */
+    /** Extracts the node from a key made by {@link #node} or {@link #removedNode}. */
     public static NodeId nodeOf(byte[] row) {
         return new NodeId(uuidOf(row));
     }
 
-    /** The disk of a row's key that {@link #disk} made. */
+    /** Extracts the disk from a key made by {@link #disk}. */
     public static DiskId diskOf(byte[] row) {
         return new DiskId(uuidOf(row));
     }
 
-    /** The volume of a row's key that {@link #volume} made. */
+    /** Extracts the volume from a key made by {@link #volume}. */
     public static VolumeId volumeOf(byte[] row) {
         return new VolumeId(ByteBuffer.wrap(row).getLong(1));
     }
 
-    /** The group of a row's key that {@link #group} made. */
+    /** Extracts the group from a key made by {@link #group}. */
     public static GroupId groupOf(byte[] row) {
         return new GroupId(ByteBuffer.wrap(row).getInt(1));
     }

@@ -12,7 +12,7 @@ import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.store.Transaction;
 
-/** The cluster's name and its named values. */
+/** Applies the commands for the cluster's id, version, join tokens and named values. */
 public final class ClusterRules {
     private ClusterRules() {}
 

@@ -8,8 +8,8 @@ import io.coffer.metaserver.store.Tables;
 import io.coffer.metaserver.store.Transaction;
 
 /**
- * The version of the cluster that a group has reached. It never goes down. Rules ask for it before they do what earlier releases don't, so that it
- * is the log that decides what an entry does, and not the program.
+ * The cluster version that a group has reached, which never decreases. Rules check it before they behave differently from earlier releases, so
+ * that the effect of a log entry depends on the log alone and not on the release that applies it.
  */
 public final class ClusterVersionRules {
     private ClusterVersionRules() {}
@@ -26,7 +26,7 @@ public final class ClusterVersionRules {
         return Reply.DONE;
     }
 
-    /** Whether the group may store what came with a version. */
+    /** Whether the group may store the data that a version introduced. */
     public static boolean hasReached(Transaction tx, int version) {
         return format(tx).version() >= version;
     }

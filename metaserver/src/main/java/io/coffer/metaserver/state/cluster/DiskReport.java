@@ -3,10 +3,10 @@ package io.coffer.metaserver.state.cluster;
 import io.coffer.proto.metadata.RowMessages;
 
 /**
- * What a disk last said of itself.
+ * The last report of a disk.
  *
- * @param sequence of its last durable commit, the highest it ever named
- * @param reportedMillis when, by the group's clock
+ * @param sequence the highest sequence of a durable commit that it has reported
+ * @param reportedMillis the time of the report, by the group's clock
  */
 public record DiskReport(long sequence, long reportedMillis) {
     RowMessages.DiskReportRow toRow() {

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What a commit does to the cluster map, from the rows it touches alone. */
+/** Derives the change of the cluster map from the rows that a transaction touches, without reading the other rows. */
 public final class MapChanges {
     private MapChanges() {}
 
@@ -25,9 +25,9 @@ public final class MapChanges {
     }
 
     /**
-     * Null if the map stays as it is.
+     * Returns the delta, or null if the map is unchanged.
      *
-     * @param from the revision before
+     * @param from the revision before the transaction
      */
     public static @Nullable ClusterMapDelta of(Transaction tx, long from) {
         if (!tx.touches(Family.CLUSTER)) {

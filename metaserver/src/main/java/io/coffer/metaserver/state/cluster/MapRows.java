@@ -3,11 +3,11 @@ package io.coffer.metaserver.state.cluster;
 import io.coffer.metaserver.store.Table;
 import io.coffer.metaserver.store.Transaction;
 
-/** Rows of the cluster map. Invariant: the map's revision rises with every change of one, and only then. */
+/** Writes the rows of the cluster map. Invariant: the map's revision rises exactly when a row changes. */
 public final class MapRows {
     private MapRows() {}
 
-    /** Puts a row; a new revision unless it was the same before. */
+    /** Stores a row, and raises the revision unless the value is unchanged. */
     public static <V> void put(Transaction tx, Table<V> table, byte[] key, V value) {
         if (!value.equals(tx.get(table, key))) {
             tx.put(table, key, value);
@@ -15,7 +15,7 @@ public final class MapRows {
         }
     }
 
-    /** Deletes a row that is there. */
+    /** Deletes an existing row. */
     public static void delete(Transaction tx, Table<?> table, byte[] key) {
         tx.delete(table, key);
         changed(tx);

@@ -30,10 +30,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes, their disks, and the groups of metaservers. Invariants: a disk's node is in the map; names of nodes are unique; what a
- * volume or group names can't be removed; a node that was removed never comes back. What is kept of it is a row of some forty bytes, for
- * ever: its certificate may be valid for longer than any clock says, behind each stands a token and a command of an operator, and a hundred
- * thousand of them are four megabytes.
+ * Applies the commands for nodes, disks and metadata groups. Invariants: a disk's node is in the map; node names are unique; a node or disk
+ * that a volume or group uses cannot be removed; a removed node never returns.
+ *
+ * <p>A removed node keeps a row of about forty bytes for ever, because no clock can be trusted to say when its certificate has expired. The
+ * growth is harmless: each row takes a token and an operator's command, and a hundred thousand rows are four megabytes.
  */
 public final class NodeRules {
     private NodeRules() {}
@@ -69,7 +70,7 @@ public final class NodeRules {
         return Reply.DONE;
     }
 
-    /** Also a node that joins again asks here: its certificate would be of no use. */
+    /** A removed node that tries to join again is also refused here, because its new certificate would be useless. */
     static void refuseRemoved(Transaction tx, NodeId node) throws RefusedException {
         if (tx.get(ClusterRows.REMOVED_NODES, ClusterRows.removedNode(node)) != null) {
             throw new RefusedException(Refusal.NODE_REMOVED, "node " + node + " was removed from the cluster");
@@ -129,7 +130,7 @@ public final class NodeRules {
             DiskReport report = tx.get(ClusterRows.DISK_REPORTS, ClusterRows.diskReport(disk.id()));
             VolumeRules.markBehind(tx, disk.id(), missingSince(report, c.sequence()));
         }
-        // From here on it is what it is now: an old image that was noticed isn't one for ever.
+        // The reported sequence is reset, so that an old image is detected only once.
         tx.put(
                 ClusterRows.DISK_REPORTS,
                 ClusterRows.diskReport(disk.id()),
@@ -137,7 +138,7 @@ public final class NodeRules {
         return Reply.DONE;
     }
 
-    /** Since when a disk that starts may miss chunks that it had acknowledged. */
+    /** Returns the time since which a starting disk may lack chunks that it had acknowledged. */
     static long missingSince(@Nullable DiskReport report, long sequence) {
         return report == null || sequence < report.sequence()
                 ? Member.BEHIND_FROM_THE_START
@@ -153,7 +154,7 @@ public final class NodeRules {
         return Reply.DONE;
     }
 
-    /** How far a disk is: if it is less one day, it is an old image. */
+    /** Records a disk's highest sequence. A disk that later registers with a lower one is an old image. */
     static void remember(Transaction tx, Stamp stamp, DiskId disk, long sequence) {
         DiskReport before = tx.get(ClusterRows.DISK_REPORTS, ClusterRows.diskReport(disk));
         long highest = before == null ? sequence : Math.max(before.sequence(), sequence);
@@ -172,7 +173,7 @@ public final class NodeRules {
         tx.delete(ClusterRows.DISK_REPORTS, ClusterRows.diskReport(disk));
     }
 
-    /** What was replaced is used, too, until the member in its place has everything. */
+    /** A previous disk counts as used until the member that replaces it is current. */
     private static void requireUnused(Transaction tx, Predicate<Member.Location> removed) throws RefusedException {
         for (Volume volume : tx.all(ClusterRows.VOLUMES, Keys.letter('v'))) {
             for (Member member : volume.members()) {

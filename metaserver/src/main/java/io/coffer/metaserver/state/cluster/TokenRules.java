@@ -15,7 +15,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.List;
 
-/** Tokens with which nodes join. Invariant: at most one node has used a token; those that have expired go when a new one comes. */
+/** Applies the commands for join tokens. Invariant: at most one node has used a token. Expired tokens are deleted when a new one is created. */
 final class TokenRules {
     private static final int HASH_BYTES = 32;
     private static final ByteBuffer NO_KEY = ByteBuffer.allocate(0);

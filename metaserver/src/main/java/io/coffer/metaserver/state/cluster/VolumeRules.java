@@ -30,8 +30,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Volumes and how far their members are. Invariants: a volume's members are disks of the map, each once; its epoch rises with every
- * change of members or state; a member is current only if no acknowledged write has passed it by since it last compared itself.
+ * Applies the commands for volumes and the states of their members. Invariants: a volume's members are distinct disks of the map; its epoch
+ * rises with every change of members or state; a member is current only if it has missed no acknowledged write since its last comparison.
+ *
+ * <p>The dataserver decides whether a comparison proves its member complete. These rules only refuse a result that has become outdated.
  */
 public final class VolumeRules {
     private VolumeRules() {}
@@ -79,7 +81,7 @@ public final class VolumeRules {
             }
             Member before = existing.members().get(index);
             if (after.isSameDisk(before)) {
-                // How far a member is changes without a new epoch, so the caller may not know it.
+                // A member falls behind and catches up without a new epoch, so the caller's copy may be outdated.
                 members.add(before);
             } else {
                 Member successor = successor(before, after);
@@ -116,8 +118,8 @@ public final class VolumeRules {
     }
 
     /**
-     * A new member, and whoever has more of the slot's chunks: the one that is replaced, or the one before it if that one is still being
-     * filled. What was written to the latter in the meantime is on neither.
+     * Creates the member that replaces another. Its previous disk is the one with more of the slot's chunks: the replaced disk, or that disk's
+     * predecessor if it was still being filled. In the second case, writes that reached only the replaced disk are on neither of the two.
      */
     private static Member successor(Member before, Member after) {
         boolean isFilled = before.previous() == null;
@@ -147,8 +149,8 @@ public final class VolumeRules {
     }
 
     /**
-     * A disk has started: its members may miss chunks of extents born since then. So may a moving member that has this disk as its previous
-     * place.
+     * Marks the members of a disk that has started, because they may lack chunks of extents created since the given time. So may a moving
+     * member whose previous disk this is.
      */
     static void markBehind(Transaction tx, DiskId disk, long sinceMillis) {
         for (Volume volume : tx.all(ClusterRows.VOLUMES, Keys.letter('v'))) {
