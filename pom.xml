@@ -35,6 +35,7 @@
 
     <!-- Libraries that ship -->
     <bouncycastle.version>1.86</bouncycastle.version>
+    <caffeine.version>3.2.3</caffeine.version>
     <errorprone-annotations.version>2.52.0</errorprone-annotations.version>
     <grpc.version>1.85.1</grpc.version>
     <gson.version>2.14.0</gson.version>
@@ -262,6 +263,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.ben-manes.caffeine</groupId>
+        <artifactId>caffeine</artifactId>
+        <version>${caffeine.version}</version>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>

@@ -5,6 +5,7 @@ import io.coffer.common.io.RealFileSystem;
 import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.cli.admin.AdminFailure;
 import io.coffer.deploy.cli.bench.UsualTraffic;
+import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,7 +16,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * A small cluster and a one-process store within this one process, under a little load. A JVM that watches it learns which classes
@@ -131,8 +131,7 @@ final class Rehearsal {
     private static List<String> tokens(int admin, String... roles) throws AdminFailure {
         List<String> tokens = new ArrayList<>();
         URI url = URI.create("http://127.0.0.1:" + admin);
-        try (AdminClient client =
-                new AdminClient(url, ACCESS_KEY, SECRET_KEY, Optional.empty(), InstantSource.system())) {
+        try (AdminClient client = new AdminClient(url, ACCESS_KEY, SECRET_KEY, Trust.SYSTEM, InstantSource.system())) {
             for (String role : roles) {
                 tokens.add(client.post(Map.of("role", role), "tokens")
                         .path("token")

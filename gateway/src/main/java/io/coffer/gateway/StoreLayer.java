@@ -43,7 +43,7 @@ final class StoreLayer {
         writer = new ObjectWriter(places, reader, degraded, metadata.idClock(), parts.random(), settings.writes());
         coder = writer.standInCoder(metadata);
         buckets = new BucketCache(metadata, clock);
-        documents = new BucketDocuments(metadata);
+        documents = new BucketDocuments(metadata, buckets);
         bucketChanges = new BucketChanges(metadata, buckets);
         protections = new Protections(metadata, maps, settings.writes().defaultPolicy(), Protections.VOLUME_PATIENCE);
         keys = new KeyStore(metadata, parts.roots(), settings.encryption().region(), clock, parts.secrets());

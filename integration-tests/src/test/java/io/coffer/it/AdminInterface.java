@@ -2,11 +2,11 @@ package io.coffer.it;
 
 import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.cli.admin.AdminFailure;
+import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** The admin interface without the command line, for what is asked again and again: a JVM for each question would be most of the load. */
@@ -38,7 +38,7 @@ public final class AdminInterface {
 
     private static AdminClient client(URI admin) throws AdminFailure {
         return new AdminClient(
-                admin, StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY, Optional.empty(), InstantSource.system());
+                admin, StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY, Trust.SYSTEM, InstantSource.system());
     }
 
     private static JsonNode get(URI admin, String path) throws IOException {

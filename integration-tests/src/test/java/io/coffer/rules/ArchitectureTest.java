@@ -21,6 +21,8 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.gateway.core.outbound.PooledClient;
+import java.net.http.HttpClient;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Instant;
@@ -56,8 +58,7 @@ final class ArchitectureTest {
     private static final Set<String> NEIGHBOURS = Set.of(
             "minio uses s3", // Both are served at one address, and parse requests alike.
             "admin uses web", // It sends downloads as a delivery host does.
-            "website uses delivery",
-            "delivery uses accesslog");
+            "website uses delivery");
 
     /** What each name in the table's last column stands for: packages ({@code ..} at the end) and single classes. */
     private static final Map<String, Set<String>> LIBRARIES = Map.ofEntries(
@@ -74,6 +75,7 @@ final class ArchitectureTest {
             Map.entry("Nimbus JOSE", Set.of("com.nimbusds..")),
             Map.entry("UnboundID", Set.of("com.unboundid..")),
             Map.entry("Zstandard", Set.of("com.github.luben.zstd..")),
+            Map.entry("Caffeine", Set.of("com.github.benmanes.caffeine..")),
             Map.entry("picocli", Set.of("picocli..")),
             Map.entry(
                     "java.nio.file",
@@ -228,6 +230,16 @@ final class ArchitectureTest {
                 .callMethodWhere(describe(
                         "reads a write quorum or the completeness of a move, which Completeness evaluates",
                         call -> Set.of("writeQuorum", "previousComplete").contains(call.getName()))));
+    }
+
+    @Test
+    void oneClassBuildsTheHttpClientOfTheJdk() {
+        check(noClasses()
+                .that()
+                .doNotBelongToAnyOf(PooledClient.class)
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(HttpClient.class));
     }
 
     static Stream<String> libraries() {

@@ -16,8 +16,6 @@ import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
-import javax.net.ssl.SSLContext;
 
 /**
  * A place for backups, as an operator names it.
@@ -98,7 +96,7 @@ public record BackupPlace(String location, String key, Access access) {
         } catch (IllegalArgumentException e) {
             throw new BackupException("'" + access.endpoint() + "' isn't an endpoint such as https://s3.example.com");
         }
-        Optional<SSLContext> trust = trust(access.authorities()).context();
+        Trust trust = trust(access.authorities());
         return new S3Target(
                 S3Location.parse(location, endpoint, access.region(), access.accessKey(), access.secretKey(), trust)
                         .withSessionToken(access.sessionToken()),

@@ -2,9 +2,8 @@ package io.coffer.deploy.backup;
 
 import io.coffer.common.backup.BackupException;
 import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.core.outbound.Trust;
 import java.net.URI;
-import java.util.Optional;
-import javax.net.ssl.SSLContext;
 
 /**
  * Where in the world of S3 backups are, and who may go there.
@@ -12,7 +11,7 @@ import javax.net.ssl.SSLContext;
  * @param endpoint such as {@code https://s3.example.com}; the bucket follows in the path
  * @param sessionToken of temporary keys; empty for permanent ones
  * @param prefix of all keys, without a slash at its ends; may be empty
- * @param trust whom to trust with HTTPS; empty for those that the JDK trusts
+ * @param trust the certificate authorities for HTTPS
  */
 public record S3Location(
         URI endpoint,
@@ -22,12 +21,12 @@ public record S3Location(
         String sessionToken,
         String bucket,
         String prefix,
-        Optional<SSLContext> trust) {
+        Trust trust) {
     private static final String SCHEME = "s3://";
 
     /** @param place {@code s3://BUCKET} or {@code s3://BUCKET/PREFIX} */
     public static S3Location parse(
-            String place, URI endpoint, String region, String accessKey, String secretKey, Optional<SSLContext> trust)
+            String place, URI endpoint, String region, String accessKey, String secretKey, Trust trust)
             throws BackupException {
         String path = isS3(place) ? place.substring(SCHEME.length()) : "";
         int slash = path.indexOf('/');

@@ -4,28 +4,17 @@ import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.request.QueryParameters;
-import io.coffer.gateway.access.request.Request;
-import io.coffer.gateway.core.header.UriEncoding;
-import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.outbound.PooledClient;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
-import java.util.HexFormat;
-import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
@@ -54,7 +43,7 @@ final class S3Requests implements AutoCloseable {
     private final RequestSigner signer;
     private final InstantSource clock;
     private final Duration firstPause;
-    private final HttpClient http;
+    private final PooledClient http;
     private volatile boolean answered;
 
     /** @param firstPause before the first repetition */
@@ -63,10 +52,7 @@ final class S3Requests implements AutoCloseable {
         this.signer = new RequestSigner(location.accessKey(), location.secretKey(), location.region(), "s3");
         this.clock = clock;
         this.firstPause = firstPause;
-        HttpClient.Builder builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
-        location.trust().ifPresent(builder::sslContext);
-        this.http = builder.build();
+        this.http = new PooledClient(location.trust(), CONNECT_TIMEOUT);
     }
 
     /**
@@ -106,48 +92,21 @@ final class S3Requests implements AutoCloseable {
 
     private S3Answer sendOnce(String method, String key, QueryParameters query, byte[] body) throws IOException {
         String path = '/' + location.bucket() + (key.isEmpty() ? "" : '/' + key);
-        Headers.Builder headers = new Headers.Builder().add("Host", authority());
+        Headers.Builder headers = new Headers.Builder();
         if (body.length > 0) {
             headers.add("Content-MD5", Base64.getEncoder().encodeToString(ChecksumAlgorithm.MD5.digest(body)));
         }
         if (!location.sessionToken().isEmpty()) {
             headers.add("x-amz-security-token", location.sessionToken());
         }
-        String sha256 = HexFormat.of().formatHex(ChecksumAlgorithm.SHA256.digest(body));
-        String encoded = UriEncoding.path(path) + (query.list().isEmpty() ? "" : '?' + RequestSigner.encode(query));
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(root() + encoded))
-                .method(
-                        method,
-                        body.length == 0 && !method.equals("PUT")
-                                ? HttpRequest.BodyPublishers.noBody()
-                                : HttpRequest.BodyPublishers.ofByteArray(body));
-        Request toSign = new Request(method, path, path, query, headers.build(), null);
-        for (Header line : signer.sign(toSign, sha256, clock.millis()).headers()) {
-            if (!line.name().equals("Host")) {
-                request.header(line.name(), line.value());
-            }
-        }
-        return await(http.sendAsync(
-                request.build(), BodyHandlers.limiting(BodyHandlers.ofByteArray(), BackupTarget.MAX_BYTES)));
-    }
-
-    /** The client's own timeout ends with the head of the answer. */
-    private static S3Answer await(CompletableFuture<HttpResponse<byte[]>> response) throws IOException {
-        try {
-            HttpResponse<byte[]> whole = response.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            return new S3Answer(
-                    whole.statusCode(),
-                    whole.headers().firstValue("x-amz-bucket-region").orElse(""),
-                    whole.body());
-        } catch (TimeoutException e) {
-            response.cancel(true);
-            throw new IOException("no answer within " + TIMEOUT.toSeconds() + " s", e);
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
-        } catch (InterruptedException e) {
-            response.cancel(true);
-            throw interrupted();
-        }
+        HttpResponse<byte[]> response = http.send(
+                signer.httpRequest(location.endpoint(), method, path, query, headers.build(), body, clock.millis()),
+                BodyHandlers.limiting(BodyHandlers.ofByteArray(), BackupTarget.MAX_BYTES),
+                TIMEOUT);
+        return new S3Answer(
+                response.statusCode(),
+                response.headers().firstValue("x-amz-bucket-region").orElse(""),
+                response.body());
     }
 
     /** Twice as long each time, and never as long as others who failed at the same time. */
@@ -156,29 +115,13 @@ final class S3Requests implements AutoCloseable {
         try {
             Thread.sleep(longest / 2 + ThreadLocalRandom.current().nextLong(longest / 2 + 1));
         } catch (InterruptedException e) {
-            throw interrupted();
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
         }
-    }
-
-    private static InterruptedIOException interrupted() {
-        Thread.currentThread().interrupt();
-        return new InterruptedIOException("interrupted");
-    }
-
-    private String root() {
-        return location.endpoint().getScheme() + "://" + location.endpoint().getRawAuthority();
-    }
-
-    /** The Host header as the JDK's client sends it: without a port that the scheme implies. */
-    private String authority() {
-        URI endpoint = location.endpoint();
-        boolean secure = "https".equals(endpoint.getScheme().toLowerCase(Locale.ROOT));
-        int port = endpoint.getPort();
-        return port < 0 || port == (secure ? 443 : 80) ? endpoint.getHost() : endpoint.getHost() + ':' + port;
     }
 
     @Override
     public void close() {
-        http.shutdownNow();
+        http.close();
     }
 }

@@ -10,6 +10,7 @@ import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.single.AcceptedLosses;
 import io.coffer.deploy.single.CofferServer;
 import io.coffer.gateway.access.request.QueryParameters;
+import io.coffer.gateway.core.outbound.Trust;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -44,7 +44,7 @@ final class LocalStores {
 
     static byte[] send(CofferServer server, String method, String key, byte[] body) throws Exception {
         S3Location bucket =
-                S3Location.parse("s3://bucket", server.s3(), "us-east-1", ACCESS_KEY, SECRET_KEY, Optional.empty());
+                S3Location.parse("s3://bucket", server.s3(), "us-east-1", ACCESS_KEY, SECRET_KEY, Trust.SYSTEM);
         try (S3Requests requests = new S3Requests(bucket, InstantSource.system(), Duration.ofMillis(10))) {
             S3Answer answer = requests.send(method, key, QueryParameters.EMPTY, body);
             assertThat(answer.isOk()).as(answer.error()).isTrue();

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.io.NoSpaceException;
+import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,7 +19,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ final class S3RequestsTest {
         server.start();
         URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         target = new S3Target(
-                S3Location.parse("s3://b/p", endpoint, "us-east-1", "key", "secret", Optional.empty()),
+                S3Location.parse("s3://b/p", endpoint, "us-east-1", "key", "secret", Trust.SYSTEM),
                 InstantSource.system(),
                 Duration.ofMillis(1),
                 1000);

@@ -20,6 +20,7 @@ import io.coffer.common.time.WallClock;
 import io.coffer.deploy.config.ServerConfig;
 import io.coffer.deploy.single.CofferServer;
 import io.coffer.gateway.access.request.QueryParameters;
+import io.coffer.gateway.core.outbound.Trust;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,7 +31,6 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -76,7 +76,7 @@ final class S3TargetTest extends BackupTargetContract {
     }
 
     private static S3Location location(String place, String secret) throws BackupException {
-        return S3Location.parse("s3://" + place, server.s3(), "us-east-1", ACCESS_KEY, secret, Optional.empty());
+        return S3Location.parse("s3://" + place, server.s3(), "us-east-1", ACCESS_KEY, secret, Trust.SYSTEM);
     }
 
     private static BackupTarget target(String place, String secret) throws BackupException {
@@ -118,13 +118,12 @@ final class S3TargetTest extends BackupTargetContract {
     @Test
     void onlyPlacesInBucketsAndPlainEndpointsAreTaken() {
         for (String place : List.of("/a", "s3://", "s3:///a", "s3://b//a")) {
-            assertThatThrownBy(() -> S3Location.parse(place, server.s3(), "r", "a", "s", Optional.empty()))
+            assertThatThrownBy(() -> S3Location.parse(place, server.s3(), "r", "a", "s", Trust.SYSTEM))
                     .as(place)
                     .isInstanceOf(BackupException.class);
         }
         for (String endpoint : List.of("ftp://h", "https://user:secret@h", "https://h/path", "h:1")) {
-            assertThatThrownBy(
-                            () -> S3Location.parse("s3://b/p", URI.create(endpoint), "r", "a", "s", Optional.empty()))
+            assertThatThrownBy(() -> S3Location.parse("s3://b/p", URI.create(endpoint), "r", "a", "s", Trust.SYSTEM))
                     .as(endpoint)
                     .hasMessageEndingWith("isn't an endpoint such as https://s3.example.com");
         }

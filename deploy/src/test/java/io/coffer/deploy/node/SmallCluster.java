@@ -16,6 +16,7 @@ import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -31,7 +32,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ThreadLocalRandom;
@@ -294,7 +294,7 @@ final class SmallCluster implements AutoCloseable {
     /** The metaserver's. */
     AdminClient admin() {
         return new AdminClient(
-                URI.create("http://" + metaserverAdmin), ACCESS_KEY, SECRET_KEY, Optional.empty(), () -> clock.now());
+                URI.create("http://" + metaserverAdmin), ACCESS_KEY, SECRET_KEY, Trust.SYSTEM, () -> clock.now());
     }
 
     /** A port below the ephemeral range, so that no outgoing connection takes it before its server starts. */

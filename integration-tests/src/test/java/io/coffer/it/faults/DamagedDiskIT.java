@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.cli.admin.AdminFailure;
+import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
@@ -138,7 +138,7 @@ class DamagedDiskIT {
                 store.admin(),
                 StoreProcess.ACCESS_KEY,
                 StoreProcess.SECRET_KEY,
-                Optional.empty(),
+                Trust.SYSTEM,
                 InstantSource.system())) {
             String after = "";
             do {

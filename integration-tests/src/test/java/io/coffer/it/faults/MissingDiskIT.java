@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.suite.Suite;
 import io.coffer.deploy.cli.admin.AdminClient;
+import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
 import java.net.URI;
@@ -15,7 +16,6 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -142,11 +142,7 @@ class MissingDiskIT {
 
     private static AdminClient admin(StoreProcess store) {
         return new AdminClient(
-                store.admin(),
-                StoreProcess.ACCESS_KEY,
-                StoreProcess.SECRET_KEY,
-                Optional.empty(),
-                InstantSource.system());
+                store.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY, Trust.SYSTEM, InstantSource.system());
     }
 
     private void write(S3Client s3, int count) {

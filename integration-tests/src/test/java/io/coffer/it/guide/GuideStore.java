@@ -9,6 +9,7 @@ import com.amazonaws.auth.BasicAWSCredentials;
 import com.amazonaws.client.builder.AwsClientBuilder.EndpointConfiguration;
 import com.amazonaws.services.s3.AmazonS3ClientBuilder;
 import io.coffer.deploy.cli.admin.AdminClient;
+import io.coffer.gateway.core.outbound.Trust;
 import io.coffer.it.StoreProcess;
 import io.coffer.rules.Checkout;
 import java.io.IOException;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -85,7 +85,7 @@ final class GuideStore implements AutoCloseable {
                 process.admin(),
                 StoreProcess.ACCESS_KEY,
                 StoreProcess.SECRET_KEY,
-                Optional.of(tls()),
+                Trust.ofFile(certificate.toString()),
                 InstantSource.system())) {
             admin.post(Map.of("name", "customer"), "accounts");
             return admin.post(Map.of("account", "customer"), "keys");

@@ -3,32 +3,25 @@ package io.coffer.deploy.cli.admin;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.request.QueryParameters;
-import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.admin.AdminService;
-import io.coffer.gateway.core.header.UriEncoding;
-import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.outbound.PooledClient;
+import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -50,24 +43,19 @@ public final class AdminClient implements AutoCloseable {
     private final RequestSigner signer;
     private final String sessionToken;
     private final InstantSource clock;
-    private final HttpClient http;
+    private final PooledClient http;
 
-    /** @param trust whom to trust with HTTPS; empty for those that the JDK trusts */
-    public AdminClient(
-            URI server, String accessKey, String secretKey, Optional<SSLContext> trust, InstantSource clock) {
+    public AdminClient(URI server, String accessKey, String secretKey, Trust trust, InstantSource clock) {
         this(server, new AdminCredentials(accessKey, secretKey, ""), trust, clock);
     }
 
-    AdminClient(URI server, AdminCredentials key, Optional<SSLContext> trust, InstantSource clock) {
+    AdminClient(URI server, AdminCredentials key, Trust trust, InstantSource clock) {
         this.server = server;
         this.signer = new RequestSigner(
                 key.accessKey(), Secret.of(key.secretKey()), REGION, AdminService.SIGNING_SERVICES.getFirst());
         this.sessionToken = key.sessionToken();
         this.clock = clock;
-        HttpClient.Builder builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
-        trust.ifPresent(builder::sslContext);
-        this.http = builder.build();
+        this.http = new PooledClient(trust, CONNECT_TIMEOUT);
     }
 
     public JsonNode get(String... path) throws AdminFailure {
@@ -168,21 +156,9 @@ public final class AdminClient implements AutoCloseable {
     }
 
     private HttpRequest signed(String method, String path, QueryParameters query, String body) {
-        byte[] content = body.getBytes(StandardCharsets.UTF_8);
-        Headers headers = sessionToken.isEmpty()
-                ? Headers.of("Host", authority())
-                : Headers.of("Host", authority(), "x-amz-security-token", sessionToken);
-        Request toSign = new Request(method, path, path, query, headers, null);
-        String encoded = UriEncoding.path(path) + (query.list().isEmpty() ? "" : '?' + RequestSigner.encode(query));
-        HttpRequest.Builder request = HttpRequest.newBuilder(server.resolve(encoded))
-                .timeout(TIMEOUT)
-                .method(method, HttpRequest.BodyPublishers.ofByteArray(content));
-        for (Header line : signer.sign(toSign, sha256(content), clock.millis()).headers()) {
-            if (!line.name().equals("Host")) {
-                request.header(line.name(), line.value());
-            }
-        }
-        return request.build();
+        Headers headers = sessionToken.isEmpty() ? Headers.EMPTY : Headers.of("x-amz-security-token", sessionToken);
+        return signer.httpRequest(
+                server, method, path, query, headers, body.getBytes(StandardCharsets.UTF_8), clock.millis());
     }
 
     private @Nullable JsonNode answer(int status, byte[] body) throws AdminFailure {
@@ -199,11 +175,13 @@ public final class AdminClient implements AutoCloseable {
 
     private <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body) throws AdminFailure {
         try {
-            return http.send(request, body);
+            return http.send(request, body, TIMEOUT);
         } catch (ConnectException e) {
             throw unreachable("nothing answers there");
         } catch (HttpTimeoutException e) {
             throw unreachable("no answer in time");
+        } catch (InterruptedIOException e) {
+            throw unreachable("interrupted");
         } catch (SSLException e) {
             throw unreachable(e.getMessage() + " (--ca FILE names the certificate to trust)");
         } catch (IOException e) {
@@ -212,9 +190,6 @@ public final class AdminClient implements AutoCloseable {
                     + ("http".equalsIgnoreCase(server.getScheme())
                             ? " (if it has TLS, the address is https://…)"
                             : ""));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw unreachable("interrupted");
         }
     }
 
@@ -235,21 +210,6 @@ public final class AdminClient implements AutoCloseable {
 
     private AdminFailure strange(String what) {
         return new AdminFailure(server + " is no admin interface of Coffer: it gave " + what);
-    }
-
-    /** The Host header as the JDK's client sends it: without a port that the scheme implies. */
-    private String authority() {
-        boolean secure = "https".equals(server.getScheme().toLowerCase(Locale.ROOT));
-        int port = server.getPort();
-        return port < 0 || port == (secure ? 443 : 80) ? server.getHost() : server.getHost() + ':' + port;
-    }
-
-    private static String sha256(byte[] content) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 
     @Override

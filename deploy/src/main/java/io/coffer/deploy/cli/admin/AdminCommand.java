@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -236,14 +235,14 @@ public final class AdminCommand implements Callable<Integer> {
                 spec.commandLine(), "'" + address + "' is no address of an admin interface, such as " + DEFAULT_SERVER);
     }
 
-    Optional<SSLContext> trust() throws AdminFailure {
+    Trust trust() throws AdminFailure {
         if (ca == null) {
-            return Optional.empty();
+            return Trust.SYSTEM;
         }
         File file = new File(ca).getAbsoluteFile();
         try {
             byte[] pem = SavedText.toUtf8(RealFileSystem.at(file.getParent()).readSmall(file.getName(), MAX_PEM_BYTES));
-            return Trust.ofPem(pem).context();
+            return Trust.ofPem(pem);
         } catch (IOException | GeneralSecurityException e) {
             throw new AdminFailure("can't read certificates from " + ca + ": " + e.getMessage());
         }

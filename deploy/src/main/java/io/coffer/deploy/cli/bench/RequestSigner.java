@@ -11,7 +11,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Signs requests with version 4. Used by one thread.
+ * Signs requests with version 4. The load generator has its own signer and its own connections for speed: they write the head of a request
+ * as text and reuse their buffers, so that the processor time goes to the server. Used by one thread.
  *
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/sig-v4-header-based-auth.html">S3: signature version 4</a>
  */

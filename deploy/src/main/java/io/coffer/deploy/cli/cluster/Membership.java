@@ -5,12 +5,12 @@ import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.cli.admin.AdminFailure;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
+import io.coffer.gateway.core.outbound.Trust;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
@@ -27,11 +27,7 @@ final class Membership implements AutoCloseable {
     /** @param asked a process that runs and has the admin interface */
     Membership(ClusterNode asked, RootCredentials root) {
         this.client = new AdminClient(
-                URI.create(asked.adminUrl()),
-                root.accessKey(),
-                root.secretKey(),
-                Optional.empty(),
-                InstantSource.system());
+                URI.create(asked.adminUrl()), root.accessKey(), root.secretKey(), Trust.SYSTEM, InstantSource.system());
     }
 
     /** A token with which a node joins. */

@@ -1,10 +1,9 @@
 package io.coffer.deploy.cli.minio;
 
+import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
-import java.util.Optional;
-import javax.net.ssl.SSLContext;
 
 /** Imports exports of MinIO into the account of a key. Every step may be repeated, so an import that broke off is simply run again. */
 public final class MinioImport {
@@ -12,9 +11,9 @@ public final class MinioImport {
      * Where the import goes.
      *
      * @param accessKey a key with all rights of the account
-     * @param trust whom to trust with HTTPS; empty for those that the JDK trusts
+     * @param trust the certificate authorities for HTTPS
      */
-    public record Target(URI s3, String region, String accessKey, String secretKey, Optional<SSLContext> trust) {
+    public record Target(URI s3, String region, String accessKey, String secretKey, Trust trust) {
         @Override
         public String toString() {
             return s3.toString();

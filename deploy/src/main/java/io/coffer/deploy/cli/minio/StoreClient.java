@@ -4,22 +4,17 @@ import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.request.QueryParameters;
-import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.minio.BodyKey;
-import io.coffer.gateway.core.header.UriEncoding;
-import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.outbound.PooledClient;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import org.w3c.dom.Element;
@@ -46,7 +41,7 @@ final class StoreClient implements AutoCloseable {
     private final RequestSigner adminSigner;
     private final SecureRandom random = new SecureRandom();
     private final BodyKey bodyKey;
-    private final HttpClient http;
+    private final PooledClient http;
 
     /** @param code of the error; empty for a success */
     @SuppressWarnings("ArrayRecordComponent") // Answers are never compared.
@@ -66,10 +61,7 @@ final class StoreClient implements AutoCloseable {
         this.s3Signer = new RequestSigner(target.accessKey(), secret, target.region(), "s3");
         this.adminSigner = new RequestSigner(target.accessKey(), secret, "", "s3");
         this.bodyKey = BodyKey.create(BodyKey.Algorithm.PBKDF2_AES, target.secretKey(), random);
-        HttpClient.Builder builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
-        target.trust().ifPresent(builder::sslContext);
-        this.http = builder.build();
+        this.http = new PooledClient(target.trust(), CONNECT_TIMEOUT);
     }
 
     /** @param subresource empty for the bucket itself */
@@ -116,24 +108,10 @@ final class StoreClient implements AutoCloseable {
         QueryParameters query = new QueryParameters(parameters.entrySet().stream()
                 .map(one -> new QueryParameters.Parameter(one.getKey(), one.getValue()))
                 .toList());
-        String encoded = UriEncoding.path(path) + (parameters.isEmpty() ? "" : '?' + RequestSigner.encode(query));
-        HttpRequest.Builder request = HttpRequest.newBuilder(target.s3().resolve(encoded))
-                .timeout(TIMEOUT)
-                .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
-        Headers headers = Headers.of(
-                "Host",
-                authority(),
-                "Content-MD5",
-                Base64.getEncoder().encodeToString(ChecksumAlgorithm.MD5.digest(body)));
-        String sha256 = HexFormat.of().formatHex(ChecksumAlgorithm.SHA256.digest(body));
-        Request toSign = new Request(method, path, path, query, headers, null);
-        for (Header line :
-                signer.sign(toSign, sha256, System.currentTimeMillis()).headers()) {
-            if (!line.name().equals("Host")) {
-                request.header(line.name(), line.value());
-            }
-        }
-        Answer answer = answer(exchange(request.build()));
+        Headers headers =
+                Headers.of("Content-MD5", Base64.getEncoder().encodeToString(ChecksumAlgorithm.MD5.digest(body)));
+        Answer answer = answer(exchange(
+                signer.httpRequest(target.s3(), method, path, query, headers, body, System.currentTimeMillis())));
         if ((answer.status() >= 500 && answer.status() != NOT_IMPLEMENTED) || FATAL.contains(answer.code())) {
             throw new IOException(target + " answered " + answer.reason());
         }
@@ -142,15 +120,14 @@ final class StoreClient implements AutoCloseable {
 
     private HttpResponse<byte[]> exchange(HttpRequest request) throws IOException {
         try {
-            return http.send(request, HttpResponse.BodyHandlers.ofByteArray());
+            return http.send(request, HttpResponse.BodyHandlers.ofByteArray(), TIMEOUT);
+        } catch (InterruptedIOException e) {
+            throw e;
         } catch (IOException e) {
             throw new IOException(
                     "can't reach " + target + ": "
                             + (e.getMessage() == null ? "nothing answers there" : e.getMessage()),
                     e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
         }
     }
 
@@ -174,14 +151,6 @@ final class StoreClient implements AutoCloseable {
         Element error =
                 XmlDocuments.parse(body).orElseThrow(() -> new IOException(target + " answered with status " + status));
         return new Answer(status, body, XmlDocuments.text(error, "Code"), XmlDocuments.text(error, "Message"));
-    }
-
-    /** The Host header as the JDK's client sends it: without a port that the scheme implies. */
-    private String authority() {
-        URI server = target.s3();
-        int implied = "https".equalsIgnoreCase(server.getScheme()) ? 443 : 80;
-        int port = server.getPort();
-        return port < 0 || port == implied ? server.getHost() : server.getHost() + ':' + port;
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.coffer.common.metadata.identity.Session;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.PolicyCounts;
 import io.coffer.gateway.access.share.Turns;
+import io.coffer.gateway.core.cache.Caches;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
@@ -71,7 +72,7 @@ public final class ClusterCredentials implements CredentialSource {
     /** By access key, or by {@link Token}. Changed under {@link #changing}. */
     private final Map<Object, Entry> known = new ConcurrentHashMap<>();
 
-    private final Map<Object, Entry> unknown = new ConcurrentHashMap<>();
+    private final Map<Object, Entry> unknown = Caches.ofEntries(MAX_REMEMBERED);
     private final ReentrantLock changing = new ReentrantLock();
     private final ReentrantLock watching = new ReentrantLock();
     private final AtomicLong watches = new AtomicLong();
@@ -201,9 +202,6 @@ public final class ClusterCredentials implements CredentialSource {
         try {
             forget(name);
             if (loaded.credential() == null) {
-                if (unknown.size() >= MAX_REMEMBERED) {
-                    unknown.clear();
-                }
                 unknown.put(name, new Entry(loaded, askedMillis, false));
                 return Optional.empty();
             }

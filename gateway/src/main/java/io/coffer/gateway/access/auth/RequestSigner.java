@@ -1,9 +1,13 @@
 package io.coffer.gateway.access.auth;
 
+import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.header.UriEncoding;
+import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.http.Headers;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -66,6 +70,39 @@ public final class RequestSigner {
                                 + String.join(";", signed) + ",Signature=" + signature)
                 .build();
         return new Signed(all, new V4ChunkSigner(day.key, time, day.scope, signature));
+    }
+
+    /**
+     * A signed request for the HTTP client of the JDK.
+     *
+     * @param path not percent-encoded
+     * @param more the headers besides Host and those of the signature
+     */
+    public HttpRequest httpRequest(
+            URI server, String method, String path, QueryParameters query, Headers more, byte[] body, long nowMillis) {
+        String target = UriEncoding.path(path) + (query.list().isEmpty() ? "" : '?' + encode(query));
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                        URI.create(server.getScheme() + "://" + server.getRawAuthority() + target))
+                .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
+        Headers headers = new Headers.Builder()
+                .add("Host", hostHeader(server))
+                .addAll(more)
+                .build();
+        Request toSign = new Request(method, path, path, query, headers, null);
+        for (Header line : sign(toSign, HEX.formatHex(ChecksumAlgorithm.SHA256.digest(body)), nowMillis)
+                .headers()) {
+            if (!line.name().equals("Host")) {
+                request.header(line.name(), line.value());
+            }
+        }
+        return request.build();
+    }
+
+    /** The JDK's client sends Host by itself, without a port that the scheme implies. */
+    private static String hostHeader(URI server) {
+        int implied = "https".equalsIgnoreCase(server.getScheme()) ? 443 : 80;
+        int port = server.getPort();
+        return port < 0 || port == implied ? server.getHost() : server.getHost() + ':' + port;
     }
 
     /** The query of a link that carries its signature; every header given must be sent with it. */

@@ -1,10 +1,11 @@
 package io.coffer.gateway.access.auth;
 
+import io.coffer.gateway.core.cache.Caches;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,7 @@ final class SigningKeys {
 
     private static final byte[] PREFIX = "AWS4".getBytes(StandardCharsets.US_ASCII);
 
-    private final ConcurrentHashMap<CredentialScope, Entry> remembered = new ConcurrentHashMap<>();
+    private final Map<CredentialScope, Entry> remembered = Caches.ofEntries(MAX_REMEMBERED);
 
     private record Entry(Secret secret, HmacKey key) {}
 
@@ -48,10 +49,6 @@ final class SigningKeys {
     }
 
     void remember(CredentialScope scope, Secret secret, HmacKey key) {
-        if (remembered.size() >= MAX_REMEMBERED) {
-            // Starting over costs each active key one derivation, a few microseconds, and needs no order of use.
-            remembered.clear();
-        }
         remembered.put(scope, new Entry(secret, key));
     }
 

@@ -2,6 +2,7 @@ package io.coffer.gateway.access.auth;
 
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.audit.Redaction;
+import io.coffer.gateway.core.cache.Caches;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.SigV2;
@@ -10,8 +11,8 @@ import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.switches.Switches;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +30,7 @@ final class V2Admission {
     private final SigV2 ceiling;
     private final KnownKeys keys;
     private final @Nullable SwitchSource switches;
-    private final ConcurrentHashMap<String, Long> namedOnDay = new ConcurrentHashMap<>();
+    private final Map<String, Long> namedOnDay = Caches.ofEntries(MAX_NAMED_KEYS);
 
     /** @param switches null where the ceiling alone decides */
     V2Admission(SigV2 ceiling, KnownKeys keys, @Nullable SwitchSource switches) {
@@ -70,9 +71,6 @@ final class V2Admission {
         Long day = nowMillis / DAY_MILLIS;
         if (switches == null || day.equals(namedOnDay.get(signer.accessKey()))) {
             return;
-        }
-        if (namedOnDay.size() >= MAX_NAMED_KEYS) {
-            namedOnDay.clear();
         }
         namedOnDay.put(signer.accessKey(), day);
         LOG.info(

@@ -14,6 +14,7 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.coffer.gateway.core.cache.Caches;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.outbound.OutboundGuard;
@@ -25,9 +26,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -72,8 +73,7 @@ final class IdTokens {
     private final WebClient web;
     private final InstantSource clock;
 
-    /** The least recently used comes first. Guarded by itself. */
-    private final LinkedHashMap<String, ProviderKeys> providers = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<String, ProviderKeys> providers = Caches.ofEntries(MAX_PROVIDERS);
 
     IdTokens(OutboundGuard guard, Trust trust, InstantSource clock) {
         this.web = new WebClient(guard, trust, TIMEOUT, MAX_DOCUMENT_BYTES);
@@ -154,13 +154,7 @@ final class IdTokens {
     }
 
     private ProviderKeys keysOf(String issuer) {
-        synchronized (providers) {
-            ProviderKeys keys = providers.computeIfAbsent(issuer, _ -> new ProviderKeys(issuer, web, clock));
-            if (providers.size() > MAX_PROVIDERS) {
-                providers.pollFirstEntry();
-            }
-            return keys;
-        }
+        return providers.computeIfAbsent(issuer, _ -> new ProviderKeys(issuer, web, clock));
     }
 
     private static void requireSignature(SignedJWT jwt, ProviderKeys keys) throws RequestException {

@@ -25,6 +25,7 @@ final class WrongPasswords {
     /** One person's tries follow one another, so that many at once are neither too many guesses nor mistaken for guesses. */
     private final List<Object> turns = Stream.generate(Object::new).limit(64).toList();
 
+    /** Strictly the least recently used entry is evicted. A cache that may evict a new entry would let a guesser reset the count. */
     private final Map<String, Tries> byOrigin = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Tries> eldest) {

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The profiles that can be given to a level: the built-in ones, and those that the operator defines. Thread-safe. */
+/** The profiles that can be assigned to a level: the built-in ones and those that the operator defines. Thread-safe. */
 public final class OwnProfiles {
     /** Names that were ever in use. The catalog is one value, which every gateway reads once a second. */
     static final int MAX_PROFILES = 200;

@@ -2,8 +2,6 @@ package io.coffer.gateway.access.share;
 
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * A part of the heap, or another amount that is divided. A group gets no more once it holds three times the rest, and one of its members no more once it holds twice the rest,
@@ -17,8 +15,7 @@ public final class SharedBytes {
     private final long capacity;
 
     // All guarded by this.
-    private final Map<String, Long> byGroup = new HashMap<>();
-    private final Map<Party, Long> byMember = new HashMap<>();
+    private final Holdings held = new Holdings();
     private long left;
     private long refused;
 
@@ -35,8 +32,8 @@ public final class SharedBytes {
     /** SlowDown if the party has its share. */
     synchronized void take(Party party, long bytes) throws RequestException {
         long rest = left - bytes;
-        if (byGroup.getOrDefault(party.group(), 0L) + bytes > GROUP_TO_REST * rest
-                || !party.member().isEmpty() && byMember.getOrDefault(party, 0L) + bytes > MEMBER_TO_REST * rest) {
+        if (held.ofGroup(party) + bytes > GROUP_TO_REST * rest
+                || !party.member().isEmpty() && held.ofMember(party) + bytes > MEMBER_TO_REST * rest) {
             refused++;
             throw new RequestException(RequestError.SLOW_DOWN)
                     .because("the sender's requests take its whole share of the " + use);
@@ -49,11 +46,8 @@ public final class SharedBytes {
     }
 
     private void count(Party party, long bytes) {
-        if (bytes != 0) {
-            left -= bytes;
-            byGroup.merge(party.group(), bytes, (held, more) -> held + more == 0 ? null : held + more);
-            byMember.merge(party, bytes, (held, more) -> held + more == 0 ? null : held + more);
-        }
+        left -= bytes;
+        held.add(party, bytes);
     }
 
     synchronized Figures figures() {

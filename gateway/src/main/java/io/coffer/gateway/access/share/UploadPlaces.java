@@ -1,7 +1,6 @@
 package io.coffer.gateway.access.share;
 
 import io.coffer.gateway.core.http.BodyTransfer;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -23,8 +22,7 @@ public final class UploadPlaces {
     /** The party of each upload, oldest upload first. Guarded by this, as are the counts. */
     private final Map<BodyTransfer, Party> uploads = new LinkedHashMap<>();
 
-    private final Map<String, Integer> placesByGroup = new HashMap<>();
-    private final Map<Party, Integer> placesByMember = new HashMap<>();
+    private final Holdings places = new Holdings();
 
     public UploadPlaces(int capacity) {
         this.capacity = capacity;
@@ -34,7 +32,7 @@ public final class UploadPlaces {
     public synchronized boolean tryEnter(BodyTransfer upload, Party party) {
         if (uploads.size() >= capacity) {
             BodyTransfer victim = findVictim(BodyTransfer::isSlow, rank(party));
-            if (victim == null && placesOfGroup(party) < capacity / SMALL_SHARE_PARTS) {
+            if (victim == null && places.ofGroup(party) < capacity / SMALL_SHARE_PARTS) {
                 victim = findVictim(_ -> true, rank(capacity / 2 + 1, 0));
             }
             if (victim == null) {
@@ -44,7 +42,7 @@ public final class UploadPlaces {
             victim.cut();
         }
         uploads.put(upload, party);
-        count(party, 1);
+        places.add(party, 1);
         return true;
     }
 
@@ -68,28 +66,19 @@ public final class UploadPlaces {
     }
 
     private long rank(Party party) {
-        return rank(placesOfGroup(party), placesByMember.getOrDefault(party, 0));
+        return rank(places.ofGroup(party), places.ofMember(party));
     }
 
     /** Orders parties by the places of their group, and then by their own. */
-    private static long rank(int ofGroup, int ofMember) {
-        return (long) ofGroup << Integer.SIZE | ofMember;
-    }
-
-    private int placesOfGroup(Party party) {
-        return placesByGroup.getOrDefault(party.group(), 0);
-    }
-
-    private void count(Party party, int change) {
-        placesByGroup.merge(party.group(), change, (held, more) -> held + more == 0 ? null : held + more);
-        placesByMember.merge(party, change, (held, more) -> held + more == 0 ? null : held + more);
+    private static long rank(long ofGroup, long ofMember) {
+        return ofGroup << Integer.SIZE | ofMember;
     }
 
     /** Does nothing if the upload has lost its place already. */
     public synchronized void leave(BodyTransfer upload) {
         Party party = uploads.remove(upload);
         if (party != null) {
-            count(party, -1);
+            places.add(party, -1);
         }
     }
 }

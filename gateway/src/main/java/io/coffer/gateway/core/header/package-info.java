@@ -1,4 +1,8 @@
-/** What the headers of S3 requests and answers say, as values. */
+/**
+ * The headers of S3 requests and responses, as values.
+ *
+ * <p>May use: Jackson.
+ */
 @NullMarked
 package io.coffer.gateway.core.header;
 

@@ -104,7 +104,7 @@ public final class Trust {
     }
 
     /** For the HTTP client of the JDK; empty if its default context applies. */
-    public Optional<SSLContext> context() {
+    Optional<SSLContext> context() {
         return Optional.ofNullable(context);
     }
 

@@ -5,6 +5,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.gateway.access.request.PublicBlocks;
+import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Choices;
@@ -12,7 +13,6 @@ import io.coffer.gateway.core.switches.Level;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.kms.KeyStore;
-import io.coffer.gateway.store.metadata.Recent;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 

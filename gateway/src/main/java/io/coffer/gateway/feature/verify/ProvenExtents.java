@@ -1,8 +1,8 @@
 package io.coffer.gateway.feature.verify;
 
 import io.coffer.common.id.ExtentId;
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
+import io.coffer.gateway.core.cache.Caches;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,21 +15,18 @@ final class ProvenExtents {
 
     private record Key(long run, ExtentId extent) {}
 
-    /** The entry that was used longest ago comes first. */
-    private final SequencedMap<Key, ExtentHealth> verdicts = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Key, ExtentHealth> verdicts = Caches.ofEntries(MAX_ENTRIES);
 
-    synchronized @Nullable ExtentHealth find(long run, ExtentId extent) {
+    @Nullable
+    ExtentHealth find(long run, ExtentId extent) {
         return verdicts.get(new Key(run, extent));
     }
 
-    synchronized void keep(long run, ExtentId extent, ExtentHealth health) {
+    void keep(long run, ExtentId extent, ExtentHealth health) {
         verdicts.put(new Key(run, extent), health);
-        if (verdicts.size() > MAX_ENTRIES) {
-            verdicts.pollFirstEntry();
-        }
     }
 
-    synchronized void forget(long run) {
+    void forget(long run) {
         verdicts.keySet().removeIf(key -> key.run() == run);
     }
 }

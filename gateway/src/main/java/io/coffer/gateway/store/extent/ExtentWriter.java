@@ -7,7 +7,7 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkWriter;
-import io.coffer.common.chunk.remote.SharedBytes;
+import io.coffer.common.chunk.remote.FanOutBytes;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -171,7 +171,7 @@ final class ExtentWriter implements AutoCloseable {
     void write(ByteBuffer data) throws ChunkException {
         if (encoder == null) {
             checksums.getFirst().update(data.duplicate());
-            try (SharedBytes shared = new SharedBytes(data)) {
+            try (FanOutBytes shared = new FanOutBytes(data)) {
                 for (int index = 0; index < writers.size(); index++) {
                     append(index, shared::writeTo);
                 }

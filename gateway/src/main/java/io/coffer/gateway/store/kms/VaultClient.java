@@ -1,8 +1,10 @@
 package io.coffer.gateway.store.kms;
 
+import io.coffer.gateway.core.outbound.PooledClient;
+import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
@@ -10,10 +12,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -47,17 +46,12 @@ final class VaultClient {
 
     private final VaultRootKey.Settings settings;
     private final VaultRootKey.Token token;
-    private final HttpClient http;
+    private final PooledClient http;
 
     VaultClient(VaultRootKey.Settings settings, VaultRootKey.Token token) {
         this.settings = settings;
         this.token = token;
-        this.http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(settings.timeout())
-                // They would be followed to anywhere, with the token.
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .build();
+        this.http = new PooledClient(Trust.SYSTEM, settings.timeout());
     }
 
     /** What Vault answered. */
@@ -166,7 +160,6 @@ final class VaultClient {
             throw late();
         }
         HttpRequest.Builder request = HttpRequest.newBuilder(uri)
-                .timeout(Duration.ofNanos(left))
                 .header("X-Vault-Request", "true")
                 .header("Content-Type", "application/json")
                 .method(method, body);
@@ -180,23 +173,17 @@ final class VaultClient {
         if (!settings.namespace().isEmpty()) {
             request.header("X-Vault-Namespace", settings.namespace());
         }
-        CompletableFuture<HttpResponse<byte[]>> response = http.sendAsync(
-                request.build(),
-                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_ANSWER_BYTES));
         try {
-            // The request's own timeout ends with the head of the answer.
-            return response.get(left, TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
+            return http.send(
+                    request.build(),
+                    HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_ANSWER_BYTES),
+                    Duration.ofNanos(left));
+        } catch (HttpTimeoutException e) {
             throw late();
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof HttpTimeoutException) {
-                throw late();
-            }
-            throw new IOException("Vault can't be asked: " + e.getCause(), e.getCause());
-        } catch (InterruptedException e) {
+        } catch (InterruptedIOException e) {
             throw interrupted(e);
-        } finally {
-            response.cancel(true);
+        } catch (IOException e) {
+            throw new IOException("Vault can't be asked: " + e, e);
         }
     }
 
@@ -204,7 +191,7 @@ final class VaultClient {
         return new HttpTimeoutException("Vault hasn't answered within " + settings.timeout());
     }
 
-    private static IOException interrupted(InterruptedException e) {
+    private static IOException interrupted(Exception e) {
         Thread.currentThread().interrupt();
         return new IOException("interrupted while Vault was asked", e);
     }

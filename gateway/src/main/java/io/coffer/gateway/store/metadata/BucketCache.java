@@ -2,8 +2,12 @@ package io.coffer.gateway.store.metadata;
 
 import io.coffer.common.cache.BoundedCache;
 import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.account.AccountQuery;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;
+import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.InstantSource;
@@ -22,7 +26,8 @@ public final class BucketCache {
     private static final int MAX_REMEMBERED = 10_000;
 
     private final BucketLookups questions;
-    private final OwnerTenants owners;
+    private final MetadataService metadata;
+    private final Recent<AccountId, String> tenants;
     private final InstantSource clock;
 
     /** By {@link BucketName#folded}. */
@@ -32,7 +37,8 @@ public final class BucketCache {
 
     public BucketCache(MetadataService metadata, InstantSource clock) {
         this.questions = new BucketLookups(metadata);
-        this.owners = new OwnerTenants(metadata, clock);
+        this.metadata = metadata;
+        this.tenants = new Recent<>(clock);
         this.clock = clock;
     }
 
@@ -87,15 +93,26 @@ public final class BucketCache {
         if (tenant == null
                 || tenant.isEmpty()
                 || tenant.equals(bucket.tenant())
-                || tenant.equals(owners.tenantOf(bucket.owner()))) {
+                || tenant.equals(tenantOf(bucket.owner()))) {
             return bucket;
         }
         throw new RequestException(RequestError.NO_SUCH_BUCKET).with("BucketName", name);
     }
 
-    /** The tenant of a bucket's owner as it was at most a second ago; empty if it has none. */
+    /** The tenant of a bucket's owner as it was at most a second ago; empty if it has none, or is gone. */
     public String tenantOf(AccountId owner) throws RequestException {
-        return owners.tenantOf(owner);
+        return tenants.get(owner, () -> {
+            try {
+                return metadata.query(new AccountQuery.GetAccount(owner))
+                        .account()
+                        .tenant();
+            } catch (RefusedException e) {
+                if (e.refusal() == Refusal.NO_SUCH_ACCOUNT) {
+                    return "";
+                }
+                throw Refusals.toS3(e);
+            }
+        });
     }
 
     private @Nullable Bucket recent(BucketName name) {

@@ -13,8 +13,6 @@ import io.coffer.common.time.Ticker;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.BucketPolicy;
 import java.nio.ByteBuffer;
-import java.time.Instant;
-import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +27,7 @@ public final class BucketDocuments {
     static final long MAX_BYTES = 32L << 20;
 
     private final MetadataService metadata;
-    private final OwnerTenants owners;
+    private final BucketCache buckets;
     private final BoundedCache<Name, Kept> kept = new BoundedCache<>(
             MAX_BYTES, one -> Math.max(one.bytes, MAX_BYTES / MAX_DOCUMENTS), Kept::owner, Ticker.SYSTEM);
 
@@ -38,10 +36,9 @@ public final class BucketDocuments {
     /** @param owner the name of a tenant, or the id of an account without one */
     private record Kept(Object owner, long revision, long bytes, Object parsed) {}
 
-    public BucketDocuments(MetadataService metadata) {
+    public BucketDocuments(MetadataService metadata, BucketCache buckets) {
         this.metadata = metadata;
-        // The tenant only decides whose share a document is in, so an old answer is good enough.
-        this.owners = new OwnerTenants(metadata, InstantSource.fixed(Instant.EPOCH));
+        this.buckets = buckets;
     }
 
     /** Makes of a document what its users work with. */
@@ -82,7 +79,7 @@ public final class BucketDocuments {
         }
         long stored = reply.content().remaining();
         Object parsed = parser.parse(reply.content());
-        String tenant = owners.tenantOf(owner);
+        String tenant = buckets.tenantOf(owner);
         Kept fetched = new Kept(
                 tenant.isEmpty() ? owner : tenant,
                 reply.revision(),

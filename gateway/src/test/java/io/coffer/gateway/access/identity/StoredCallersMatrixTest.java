@@ -142,7 +142,7 @@ final class StoredCallersMatrixTest extends IdentityFixture {
     void eachSenderGetsTheSameAnswerFromEveryOperation() throws Exception {
         group.given().bucket("photos", lab.id());
         MetadataService metadata = new MetadataService(group, clock, Random::new, Duration.ofSeconds(1));
-        BucketDocuments documents = new BucketDocuments(metadata);
+        BucketDocuments documents = new BucketDocuments(metadata, new BucketCache(metadata, clock));
         Authorizer access = new Authorizer(
                 new StoredFacts(
                         metadata,

@@ -95,7 +95,8 @@ abstract class AdminFixture {
     final KeyStore masterKeys = new KeyStore(metadata, RootKeys.NONE, "us-east-1", clock, new SecureRandom());
     final BackupJobs backups = new BackupJobs(group, sealer.sealer(), clock, random);
     final ClusterCredentials credentials = new ClusterCredentials(metadata, sealer, clock);
-    final Profiles profiles = new Profiles(metadata, new BucketDocuments(metadata), Layer.EMPTY, clock);
+    final Profiles profiles =
+            new Profiles(metadata, new BucketDocuments(metadata, new BucketCache(metadata, clock)), Layer.EMPTY, clock);
     final Identities identities =
             Identities.of(metadata, credentials, sealer, profiles, clock, new SecureRandom(), Shares.standard());
     final List<AuditEvent> events = new ArrayList<>();
@@ -114,7 +115,11 @@ abstract class AdminFixture {
             identities,
             new Federation(Sources.NONE, Outbound.of(List.of(), List.of()), identities, events::add, clock),
             new StoredFacts(
-                    metadata, new BucketDocuments(metadata), new AccountBlocks(metadata, clock), masterKeys, profiles),
+                    metadata,
+                    new BucketDocuments(metadata, new BucketCache(metadata, clock)),
+                    new AccountBlocks(metadata, clock),
+                    masterKeys,
+                    profiles),
             new ProfileChanges(metadata, profiles, new BucketChanges(metadata, new BucketCache(metadata, clock))),
             new NewBuckets(metadata, profiles),
             new Protections(metadata, new ClusterMapCache(metadata, clock), "replica-3", Duration.ZERO),
@@ -139,11 +144,11 @@ abstract class AdminFixture {
                     new DeliveryAccess(new StoredOwners(new AccountBlocks(metadata, clock)), masterKeys, clock),
                     new PublicAddresses(List.of()),
                     new BucketChanges(metadata, new BucketCache(metadata, clock)),
-                    new BucketDocuments(metadata),
+                    new BucketDocuments(metadata, new BucketCache(metadata, clock)),
                     new Authorizer(
                             new StoredFacts(
                                     metadata,
-                                    new BucketDocuments(metadata),
+                                    new BucketDocuments(metadata, new BucketCache(metadata, clock)),
                                     new AccountBlocks(metadata, clock),
                                     masterKeys,
                                     profiles),

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 
 /** Profiles are changed through the admin interface of one gateway, and another gateway follows. */
 final class ProfileRoutesTest extends TenantsFixture {
-    private final Profiles other = new Profiles(metadata, new BucketDocuments(metadata), Layer.EMPTY, clock);
+    private final Profiles other =
+            new Profiles(metadata, new BucketDocuments(metadata, new BucketCache(metadata, clock)), Layer.EMPTY, clock);
 
     private Checksums checksumsOfLab() throws RequestException {
         AccountId lab = idOf("lab");
@@ -178,8 +179,11 @@ final class ProfileRoutesTest extends TenantsFixture {
 
     @Test
     void theConfigurationHasTheLastWordForTheCluster() throws Exception {
-        Profiles configured =
-                new Profiles(metadata, new BucketDocuments(metadata), Layer.ofLines("s3.checksums=ignore"), clock);
+        Profiles configured = new Profiles(
+                metadata,
+                new BucketDocuments(metadata, new BucketCache(metadata, clock)),
+                Layer.ofLines("s3.checksums=ignore"),
+                clock);
         ProfileChanges changes =
                 new ProfileChanges(metadata, configured, new BucketChanges(metadata, new BucketCache(metadata, clock)));
         assertThatThrownBy(

@@ -86,7 +86,7 @@ abstract class IamFixture {
         identities = Identities.of(metadata, credentials, sealer, TestSwitches.of(), clock, random, Shares.standard());
         ResourceFacts facts = new StoredFacts(
                 metadata,
-                new BucketDocuments(metadata),
+                new BucketDocuments(metadata, new BucketCache(metadata, clock)),
                 new AccountBlocks(metadata, clock),
                 new KeyStore(metadata, RootKeys.NONE, "us-east-1", clock, random),
                 TestSwitches.of());

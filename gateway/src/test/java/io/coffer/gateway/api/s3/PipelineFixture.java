@@ -120,7 +120,7 @@ final class PipelineFixture implements AutoCloseable {
                         new Authenticator(auth, keys),
                         new Authorizer(resources, Shares.standard()),
                         new BucketCache(metadata, clock),
-                        new BucketDocuments(metadata),
+                        new BucketDocuments(metadata, new BucketCache(metadata, clock)),
                         SwitchSource.of(() -> switches),
                         observed::add,
                         audited::add,

@@ -40,7 +40,8 @@ final class BucketDocumentsTest {
     private long nowMillis = 1_000_000;
     private final MetadataService metadata = new MetadataService(
             group, () -> Instant.ofEpochMilli(nowMillis), () -> new SplittableRandom(1), Duration.ofSeconds(1));
-    private final BucketDocuments documents = new BucketDocuments(metadata);
+    private final BucketDocuments documents =
+            new BucketDocuments(metadata, new BucketCache(metadata, () -> Instant.ofEpochMilli(nowMillis)));
     private Bucket bucket = group.given().bucket("b", OWNER);
     private int parsed;
 

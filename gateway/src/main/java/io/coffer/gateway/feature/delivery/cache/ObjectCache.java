@@ -4,12 +4,11 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.io.CountedBytes;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.time.Ticker;
+import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
-import io.coffer.gateway.store.metadata.Flights;
-import io.coffer.gateway.store.metadata.Recent;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.LongAdder;
@@ -28,7 +27,7 @@ public final class ObjectCache implements ObjectSource, AutoCloseable {
     private final Recent<Name, @Nullable FoundObject> current;
     private final MemoryBlocks memory;
     private final @Nullable DiskBlocks disk;
-    private final Flights<BlockId, Boolean> loads = new Flights<>();
+    private final Recent<BlockId, Boolean> loads;
     private final LongAdder memoryHits = new LongAdder();
     private final LongAdder diskHits = new LongAdder();
     private final LongAdder misses = new LongAdder();
@@ -47,6 +46,7 @@ public final class ObjectCache implements ObjectSource, AutoCloseable {
         this.settings = settings;
         this.current = new Recent<Name, @Nullable FoundObject>(
                 clock, name -> NAME_BYTES + 2 * name.key().length(), ObjectCache::heapBytes);
+        this.loads = new Recent<>(clock);
         this.memory = new MemoryBlocks(settings.memoryBytes());
         this.disk = settings.disk() == null ? null : new DiskBlocks(settings.disk(), settings.diskBytes(), ticker);
     }

@@ -39,7 +39,7 @@ final class LinkPasswords {
     private final Turns hashing =
             new Turns("passwords of links", new Turns.Limits(1, 1, MAX_WAITING, Duration.ofSeconds(10)));
 
-    /** By the links' tokens, in the order of use. Guarded by this. */
+    /** By the links' tokens, in strict order of use, so that a guesser cannot get a new count evicted. Guarded by this. */
     private final LinkedHashMap<String, Tries> links = new LinkedHashMap<>(16, 0.75f, true);
 
     /** What is known of one link. Guarded by its lock, so that tries at the same time are counted one after the other. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkWriter;
-import io.coffer.common.chunk.remote.SharedBytes;
+import io.coffer.common.chunk.remote.FanOutBytes;
 import io.coffer.dataserver.chunk.OpenStore;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One copy of the caller's bytes on its way to several chunks. */
-final class SharedBytesTest {
+final class FanOutBytesTest {
     /** More than a frame's body, and no divisor of a window. */
     private static final int PIECE = 300_001;
 
@@ -41,7 +41,7 @@ final class SharedBytesTest {
             byte[] reused = new byte[PIECE + 3];
             for (int at = 0; at < bytes.length; at += PIECE) {
                 System.arraycopy(bytes, at, reused, 3, PIECE);
-                try (SharedBytes shared = new SharedBytes(ByteBuffer.wrap(reused, 3, PIECE))) {
+                try (FanOutBytes shared = new FanOutBytes(ByteBuffer.wrap(reused, 3, PIECE))) {
                     for (ChunkWriter writer : writers) {
                         shared.writeTo(writer);
                         assertThatThrownBy(() -> shared.writeTo(dead)).isInstanceOf(ChunkException.class);

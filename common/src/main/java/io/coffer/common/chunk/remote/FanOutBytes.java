@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * Bytes that are appended to several chunks. A connection needs a copy that outlives the caller's buffer; here all connections share one, which is
  * freed when the last of them has sent it. Used by one thread.
  */
-public final class SharedBytes implements AutoCloseable {
+public final class FanOutBytes implements AutoCloseable {
     private final ByteBuffer bytes;
     private @Nullable ByteBuf copy;
 
     /** The buffer's remaining bytes, which must not change until this is closed. The buffer is not moved. */
-    public SharedBytes(ByteBuffer bytes) {
+    public FanOutBytes(ByteBuffer bytes) {
         this.bytes = bytes;
     }
 
