@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The groups of this process, called directly. A query whose answer is in memory is answered on the caller's thread, before the call
- * returns, if the group is of one or the leader's lease allows it. Thread-safe.
+ * Calls the groups of this process directly. If the group has one member or the leader's lease is valid, a query that memory can
+ * answer completes on the caller's thread before the call returns. Thread-safe.
  */
 final class LocalMetadataClient implements MetadataClient {
     private static final Logger LOG = LoggerFactory.getLogger(LocalMetadataClient.class);

@@ -9,9 +9,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads that answer queries which memory can't answer. RocksDB keeps the thread that calls it while it reads a disk or steps over
- * deleted rows. A virtual thread would keep its carrier as well, of which there are only as many as processors, and everything else that
- * runs on virtual threads would wait: answers to pings, heartbeats, the next proposals. Thread-safe.
+ * Runs the queries that memory cannot answer on platform threads. RocksDB blocks its caller while it reads a disk or skips deleted
+ * rows. A virtual thread would also pin its carrier, of which there is one for each processor, and so delay pings, heartbeats and
+ * proposals. Thread-safe.
  */
 final class QueryThreads implements Executor, Closeable {
     /** Enough to keep several disks busy. */

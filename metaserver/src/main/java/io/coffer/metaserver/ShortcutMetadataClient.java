@@ -9,8 +9,8 @@ import io.coffer.common.metadata.Reply;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * All groups of a cluster, as a metaserver calls them: those that it leads directly, the others by the network. A command whose
- * direct call failed may have been applied, so the caller repeats it, under the same request id, and is taken to the next leader.
+ * Lets a metaserver call all groups: directly if it leads them, and otherwise over the network. A command whose direct call failed
+ * may have been applied, so the caller retries it under the same request id and reaches the next leader.
  */
 final class ShortcutMetadataClient implements MetadataClient {
     private final GroupMembers members;

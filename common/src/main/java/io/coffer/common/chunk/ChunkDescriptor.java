@@ -3,7 +3,7 @@ package io.coffer.common.chunk;
 import io.coffer.common.cluster.ProtectionScheme;
 
 /**
- * What is stored beside a chunk's bytes, enough to rebuild metadata-free: its address, scheme and lengths.
+ * The address, scheme and lengths that are stored with a chunk's bytes. They suffice to rebuild it without the metadata.
  *
  * @param length bytes of this chunk
  * @param extentLength bytes of the whole extent; equal to {@code length} for a whole copy

@@ -1,6 +1,6 @@
 package io.coffer.common.chunk;
 
-/** Why a chunk operation was refused or failed. */
+/** The reasons for which a chunk operation is refused or fails. */
 public enum ChunkError {
     /** The disk holds no such chunk. */
     NOT_FOUND,

@@ -3,7 +3,7 @@ package io.coffer.common.chunk;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A chunk operation that did not happen, or whose outcome is unknown ({@link ChunkError#UNAVAILABLE}). */
+/** Signals that a chunk operation did not happen, or that its outcome is unknown ({@link ChunkError#UNAVAILABLE}). */
 public final class ChunkException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some chunks of a volume. A page may be short, even empty, before the end: a store looks at so many chunks of other volumes and no more.
+ * One page of a volume's chunks. A page before the last may be short or empty, because a store skips only a bounded number of other
+ * volumes' chunks for each page.
  *
  * @param next the list goes on behind it; null if there is no more
  */

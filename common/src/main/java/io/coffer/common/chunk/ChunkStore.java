@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The chunks of one node's disks, called directly in one process or over the network. Thread-safe. */
+/** Stores the chunks on one node's disks. It is called directly within a process or over the network. Thread-safe. */
 public interface ChunkStore {
     /** Chunks of a page. */
     int MAX_PAGE = 10_000;
@@ -22,7 +22,7 @@ public interface ChunkStore {
      */
     Duration COMMIT_LEASE = Duration.ofSeconds(1);
 
-    /** What a store says of a figure that it does not keep. */
+    /** The value of a figure that a store does not track. */
     long UNKNOWN = -1;
 
     /**
@@ -99,13 +99,13 @@ public interface ChunkStore {
     ChunkPage listVolume(DiskId disk, VolumeId volume, @Nullable ExtentId after, int limit) throws ChunkException;
 
     /**
-     * Lets the disk know of a volume's epoch, durably, and waits until every commit that began under an older one is over. Nothing
-     * older is committed afterwards, and a list shows all that was.
+     * Durably records a volume's epoch on the disk, and waits for every commit that began under an older epoch. Afterwards nothing
+     * older is committed, and a listing shows all earlier commits.
      *
-     * <p>A disk that takes no writes learns the epoch in memory only: it has no commits to stop, and learns it again from the first
-     * request after it was mounted anew.
+     * <p>A read-only disk keeps the epoch in memory only: it has no commits to stop, and after a remount it learns the epoch from
+     * the first request.
      *
-     * @throws ChunkException STALE_EPOCH if the disk knows a newer one; UNAVAILABLE until its node has registered after a start
+     * @throws ChunkException STALE_EPOCH if the disk knows a newer epoch; UNAVAILABLE until its node has registered after a start
      */
     void fence(DiskId disk, VolumeId volume, long epoch) throws ChunkException;
 

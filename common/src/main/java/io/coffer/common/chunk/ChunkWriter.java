@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Writes one chunk. Used by one thread at a time. Closing without a completed {@link #commit} gives the space back and
- * leaves nothing readable.
+ * Writes one chunk. Closing it without a completed {@link #commit} frees the space and leaves nothing readable. Used by one thread
+ * at a time.
  */
 public interface ChunkWriter extends AutoCloseable {
     /**

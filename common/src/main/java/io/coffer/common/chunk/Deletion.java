@@ -3,7 +3,7 @@ package io.coffer.common.chunk;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of a chunk that was to be deleted.
+ * The result of deleting a chunk.
  *
  * @param existed whether it was there
  * @param failure why it may still be there, or null

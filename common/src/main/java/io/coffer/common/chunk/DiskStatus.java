@@ -5,13 +5,13 @@ import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.id.DiskId;
 
 /**
- * A disk as its own node sees it.
+ * The status of a disk as its own node reports it.
  *
  * @param liveBytes bytes of readable chunks
  * @param sequence of its last durable commit: it only rises, so a lower one than before is an old image of the disk
  * @param reason why it isn't healthy, for people; empty when it is
- * @param obeyedRevision the highest revision of the cluster map that the disk's node has obeyed, as the disk remembers it; 0 if it doesn't.
- *     Metadata with a lower one were restored from an older copy
+ * @param obeyedRevision the highest revision of the cluster map that the disk's node has obeyed, as the disk remembers it; 0 if it
+ *     doesn't. Metadata with a lower one were restored from an older copy
  * @param repair the report of the disk's node, which comes with the first of its disks; {@link RepairReport#IDLE} with the others
  */
 public record DiskStatus(

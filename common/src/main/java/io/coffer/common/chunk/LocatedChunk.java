@@ -3,8 +3,8 @@ package io.coffer.common.chunk;
 import java.nio.ByteBuffer;
 
 /**
- * Where a chunk's bytes are, for readers on the same host: in a file that begins with {@code guard} for as long as they are there. So
- * whoever compares the guard after having read knows that nothing else was written over them.
+ * Locates a chunk's bytes in a file, for readers on the same host. The file begins with {@code guard} as long as the bytes are
+ * there, so a reader that checks the guard after reading knows that they were not overwritten.
  *
  * @param path absolute; empty if no other process finds it
  * @param offset of the first byte in the file

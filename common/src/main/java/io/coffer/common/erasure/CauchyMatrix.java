@@ -6,9 +6,9 @@ import static io.coffer.common.erasure.GaloisField.log;
 import java.util.Arrays;
 
 /**
- * The generator matrix of a code, which is the one that {@code gf_gen_cauchy1_matrix} of Intel's ISA-L makes. Row {@code r} says how cell
- * {@code r} is made of the data cells: the identity for a data cell, and {@code 1 / (r xor column)} for a parity cell. A row does not
- * depend on how many parity cells there are. The matrix is a stored format: see {@code docs/internals/formats/erasure-code.md}.
+ * Builds a code's generator matrix, which equals that of {@code gf_gen_cauchy1_matrix} in Intel's ISA-L. Row {@code r} computes cell
+ * {@code r} from the data cells: the identity for a data cell, and {@code 1 / (r xor column)} for a parity cell. A row does not
+ * depend on the number of parity cells. The matrix is a stored format: see {@code docs/internals/formats/erasure-code.md}.
  */
 record CauchyMatrix(int data) {
     int at(int row, int column) {

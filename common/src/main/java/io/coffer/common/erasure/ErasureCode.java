@@ -5,12 +5,12 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * A systematic Reed-Solomon code over GF(256) with a Cauchy matrix: any {@code data} of its cells give all the others. Immutable and
- * thread-safe.
+ * A systematic Reed-Solomon code over GF(256) with a Cauchy matrix: any {@code data} of its cells determine all the others.
+ * Immutable and thread-safe.
  *
- * <p>Every method works on the remaining bytes of its buffers, which must be equally many, and changes no position or limit. A buffer that
- * is written must not overlap another one. A call with wrong arguments throws {@link IllegalArgumentException} and writes nothing. Calls
- * are several times faster when all their buffers are direct.
+ * <p>Every method works on the remaining bytes of its buffers, which must have equal lengths, and changes no position or limit. An
+ * output buffer must not overlap another buffer. A call with invalid arguments throws {@link IllegalArgumentException} and writes
+ * nothing. Calls are several times faster when all buffers are direct.
  */
 public final class ErasureCode {
     private final ProtectionScheme.ErasureCoded scheme;

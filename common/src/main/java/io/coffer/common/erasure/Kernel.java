@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 
-/** Chooses the code that multiplies cells by a matrix. All choices give the same bytes. */
+/** Selects the implementation that multiplies cells by a matrix. All implementations produce the same bytes. */
 enum Kernel {
     PLAIN,
 

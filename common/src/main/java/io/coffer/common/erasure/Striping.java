@@ -1,9 +1,9 @@
 package io.coffer.common.erasure;
 
 /**
- * Where the bytes of an extent lie in the chunks of an erasure code. The extent is cut into rows of {@code data} cells, and cell {@code i}
- * of every row belongs to chunk {@code i}. The cells of the last row shrink so that it needs fewer than {@code data} zeros at its end. All
- * chunks of an extent, those with parity included, therefore have the same length, and none is empty.
+ * Maps the bytes of an extent to the chunks of an erasure code. The extent is cut into rows of {@code data} cells, and cell
+ * {@code i} of every row belongs to chunk {@code i}. The cells of the last row shrink so that it needs fewer than {@code data} bytes
+ * of zero padding. All chunks of an extent, including parity, therefore have the same length, and none is empty.
  *
  * <p>This layout is a stored format: see {@code docs/internals/formats/erasure-code.md}.
  *

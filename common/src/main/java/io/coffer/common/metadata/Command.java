@@ -2,7 +2,7 @@ package io.coffer.common.metadata;
 
 import io.coffer.proto.metadata.CommandMessages;
 
-/** A change to one group's state, with every input it needs. Each command is a record in the package of its subject. */
+/** A change to one group's state that carries all its inputs. Each command is a record in the package of its subject. */
 public sealed interface Command<R extends Reply> permits SystemGroupCommand, BucketGroupCommand {
     /** Sets the field of the envelope that stands for this command. */
     void writeTo(CommandMessages.Command.Builder envelope);

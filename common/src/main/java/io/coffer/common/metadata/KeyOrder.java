@@ -1,6 +1,6 @@
 package io.coffer.common.metadata;
 
-/** The order of keys: that of their UTF-8 bytes, which is that of code points. {@code String.compareTo} isn't. */
+/** Orders keys by their UTF-8 bytes, which equals code point order and differs from {@code String.compareTo}. */
 public final class KeyOrder {
     private KeyOrder() {}
 

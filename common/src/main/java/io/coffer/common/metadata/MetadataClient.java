@@ -5,8 +5,8 @@ import io.coffer.common.id.RequestId;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The metadata groups, called directly in one process or over the network. Thread-safe. Futures fail with
- * {@link RefusedException} or {@link MetadataUnavailableException} and nothing else.
+ * Sends commands and queries to the metadata groups, directly within a process or over the network. Futures fail only with
+ * {@link RefusedException} or {@link MetadataUnavailableException}. Thread-safe.
  */
 public interface MetadataClient {
     /**
@@ -19,17 +19,17 @@ public interface MetadataClient {
     <R extends Reply> CompletableFuture<R> query(GroupId group, Query<R> query);
 
     /**
-     * When a request or extent that is made now should be born: a group's time never goes back, though the clocks of its hosts may have been
-     * ahead and put right, and what seems older than it remembers is refused.
+     * Returns the creation time for a new request or extent id. A group's time never goes back, even after its hosts' clocks were
+     * corrected, and it refuses ids that seem older than its history.
      *
-     * @param nowMillis what the caller's clock says
-     * @return no less than that, as far as this client knows the groups' time
+     * @param nowMillis the caller's time
+     * @return at least that time, and at least the groups' time as far as this client knows it
      */
     default long birthMillis(long nowMillis) {
         return nowMillis;
     }
 
-    /** Whether one process keeps all metadata, so that there is no other one that could do what it has no room for. */
+    /** Whether one process holds all metadata, so that no other can take over when it runs out of space. */
     default boolean isSingleNode() {
         return false;
     }

@@ -4,7 +4,7 @@ import io.coffer.common.id.NodeId;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** No answer from metadata. A command's outcome is unknown; repeat it with the same request id. */
+/** Signals that a metadata group did not answer. A command's outcome is then unknown; retry it with the same request id. */
 public final class MetadataUnavailableException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -39,7 +39,7 @@ public final class MetadataUnavailableException extends Exception {
         return new MetadataUnavailableException(Reason.OVERLOADED, null, message, null);
     }
 
-    /** @param leader who may lead; null if that is not known */
+    /** @param leader the probable leader; null if unknown */
     public static MetadataUnavailableException notLeader(String message, @Nullable NodeId leader) {
         return new MetadataUnavailableException(Reason.NOT_LEADER, leader, message, null);
     }
@@ -52,7 +52,7 @@ public final class MetadataUnavailableException extends Exception {
         return reason;
     }
 
-    /** Who may lead the group, where the server asked doesn't. */
+    /** Returns the group's probable leader, if the server that was asked is not the leader. */
     public Optional<NodeId> leader() {
         return Optional.ofNullable(leader);
     }

@@ -3,7 +3,7 @@ package io.coffer.common.metadata;
 import io.coffer.proto.metadata.QueryMessages;
 import java.nio.ByteBuffer;
 
-/** A question to one group. Each query is a record in the package of its subject. */
+/** A read of one group's state. Each query is a record in the package of its subject. */
 public sealed interface Query<R extends Reply> permits SystemGroupQuery, BucketGroupQuery {
     /** The most entries a page may have. */
     int MAX_PAGE = 1000;

@@ -3,7 +3,7 @@ package io.coffer.common.metadata;
 import io.coffer.proto.metadata.ValueMessages;
 import org.jspecify.annotations.Nullable;
 
-/** Why a command or query was refused, by the rules or before them. A refused command changed nothing. */
+/** The reasons for which a command or query is refused, by the rules or earlier. A refused command changes nothing. */
 public enum Refusal {
     NO_SUCH_ACCOUNT,
     ACCOUNT_EXISTS,
@@ -48,7 +48,7 @@ public enum Refusal {
     INVALID_BUCKET_STATE,
     /** A lock forbids it. */
     OBJECT_LOCKED,
-    /** Of an append: the object ends elsewhere. */
+    /** An append's offset is not the end of the object. */
     WRONG_OFFSET,
     /** The object is there, and what the append says of itself doesn't fit it. */
     INVALID_APPEND,
@@ -56,7 +56,7 @@ public enum Refusal {
     SOURCE_CONDITION_FAILED,
     /** A client's token names another request already. */
     TOKEN_REUSED,
-    /** Data that comes in was sealed with a version of a key that is being replaced: wrap its data key anew and retry. */
+    /** The new data's key is wrapped with a key version that is being replaced. Rewrap the data key and retry. */
     SEAL_TOO_OLD,
     /** The cluster, or the group that was asked, has not reached the version that this needs: an operator has to finish an upgrade. */
     VERSION_TOO_LOW,

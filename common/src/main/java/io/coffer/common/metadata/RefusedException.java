@@ -1,6 +1,6 @@
 package io.coffer.common.metadata;
 
-/** The rules refused a command or query; nothing changed. Carries no stack trace. */
+/** Signals that the rules refused a command or query and changed nothing. It has no stack trace. */
 public final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -12,7 +12,7 @@ public final class RefusedException extends Exception {
         this(refusal, "");
     }
 
-    /** @param detail what it was about (a part number, a current ETag); may be empty */
+    /** @param detail the subject of the refusal, such as a part number or the current ETag; may be empty */
     public RefusedException(Refusal refusal, String detail) {
         this(refusal, detail, false);
     }
@@ -24,7 +24,7 @@ public final class RefusedException extends Exception {
         this.lasting = lasting;
     }
 
-    /** The same, of something that nobody else can do either until a person has done something. */
+    /** Returns the same refusal, marked as one that no other server can resolve until an operator acts. */
     public RefusedException asPermanent() {
         return new RefusedException(refusal, detail, true);
     }

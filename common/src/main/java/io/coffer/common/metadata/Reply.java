@@ -2,7 +2,7 @@ package io.coffer.common.metadata;
 
 import io.coffer.proto.metadata.ReplyMessages;
 
-/** What commands and queries answer. Each reply is a record in the package of its subject. */
+/** The result of a command or query. Each reply is a record in the package of its subject. */
 public interface Reply {
     Done DONE = new Done();
 

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** A mark on its way to the disk, for whoever wants to wait for it. */
+/** Lets a caller wait until a mark is durable. */
 abstract class AwaitedCommit implements CommitOutcome {
     private final CompletableFuture<Void> over = new CompletableFuture<>();
 

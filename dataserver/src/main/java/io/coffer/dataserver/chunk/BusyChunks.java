@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** The chunks that somebody is changing: one at a time may change a chunk. Thread-safe. */
+/** Locks chunks, so that only one caller at a time changes each. Thread-safe. */
 final class BusyChunks {
     private static final long PATIENCE_SECONDS = 10;
 
@@ -35,7 +35,10 @@ final class BusyChunks {
             over.complete(null);
         }
 
-        /** Whoever calls this looks at the epoch afterwards, and whoever raises the epoch looks at this afterwards: one sees the other. */
+        /**
+         * The committer calls this and then reads the epoch, while a fence raises the epoch and then reads this, so one sees the
+         * other.
+         */
         void committing() {
             committing = true;
         }
@@ -45,14 +48,14 @@ final class BusyChunks {
         return busy.size();
     }
 
-    /** The right to change it, or null if somebody else has it. */
+    /** Takes the chunk's lock, or returns null if it is held. */
     @Nullable
     Busy tryBegin(ChunkKey key, boolean creating) {
         Busy mine = new Busy(key, creating);
         return busy.putIfAbsent(key, mine) == null ? mine : null;
     }
 
-    /** The right to change it, as soon as nobody else has it; null if it is just being created. */
+    /** Waits for the chunk's lock. Returns null if the chunk is being created. */
     @Nullable
     Busy begin(ChunkKey key) throws ChunkException {
         while (true) {

@@ -41,10 +41,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The chunks of one disk. Thread-safe.
+ * Stores the chunks of one disk. Thread-safe.
  *
- * <p>Whoever changes a chunk holds the right to it ({@link BusyChunks}) until the change is durable and in {@code recent}. How chunks are
- * read is in {@link ChunkReads}.
+ * <p>A writer holds the chunk's lock ({@link BusyChunks}) until its change is durable and in {@code recent}. {@link ChunkReads} does
+ * the reading.
  */
 public final class ChunkDisk implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkDisk.class);
@@ -69,7 +69,7 @@ public final class ChunkDisk implements AutoCloseable {
     private final ChunkListing listing;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** What all disks of a store have in common. */
+    /** The resources that all disks of a store share. */
     public record Shared(
             DiskOptions options,
             IndexMemory indexMemory,
@@ -232,7 +232,7 @@ public final class ChunkDisk implements AutoCloseable {
                 ChunkError.STALE_EPOCH, "volume %d is at epoch %d, not %d".formatted(volume.value(), known, epoch));
     }
 
-    /** The last word before a commit: whoever fences after this waits for it. */
+    /** The final check before a commit. A later fence waits for that commit. */
     private void admitCommit(ChunkAddress address, WritePurpose purpose, BusyChunks.Busy mine) throws ChunkException {
         if (purpose == WritePurpose.MOVE) {
             return; // the chunk is there already, whatever became of the volume
@@ -296,7 +296,7 @@ public final class ChunkDisk implements AutoCloseable {
         return writerOrEnd(descriptor, WritePurpose.REPAIR, 0, mine);
     }
 
-    /** A writer of the same version in another place, or null if somebody changes the chunk or it isn't that any more. */
+    /** Returns a writer that relocates the chunk, or null if the chunk is being changed or no longer matches the entry. */
     @Nullable
     ChunkWriter move(ChunkKey key, ChunkEntry from) throws ChunkException {
         BusyChunks.Busy mine = busy.tryBegin(key, false);
@@ -453,7 +453,7 @@ public final class ChunkDisk implements AutoCloseable {
         }
     }
 
-    /** What is known of a chunk, or null if there is none. */
+    /** Returns a chunk's index entry, or null if the chunk does not exist. */
     @Nullable
     ChunkEntry lookup(ChunkKey key) throws ChunkException {
         return reads.lookup(key);

@@ -29,7 +29,7 @@ public record ChunkMemory(BufferPool staging, BufferPool reading, BufferPool wri
         return of(bytes, DataserverLimits.LONG_WRITE_BYTES);
     }
 
-    /** @param longWriteBytes what is written of a long record at a time */
+    /** @param longWriteBytes the size of each write of a long record */
     static ChunkMemory of(long bytes, int longWriteBytes) {
         long staging = bytes / STAGING_PART;
         long reading = bytes / READING_PART;
@@ -44,7 +44,7 @@ public record ChunkMemory(BufferPool staging, BufferPool reading, BufferPool wri
         return length >= (long) DataserverLimits.MIN_LONG_WRITES * writing.bufferBytes();
     }
 
-    /** What exists of the buffers. */
+    /** Returns the bytes allocated for buffers. */
     public long allocatedBytes() {
         return staging.allocatedBytes() + reading.allocatedBytes() + writing.allocatedBytes();
     }

@@ -24,12 +24,12 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads records where the index says they are, and believes nothing that doesn't verify. Thread-safe. */
+/** Reads records at the locations that the index gives, and returns only verified bytes. Thread-safe. */
 final class ChunkReader {
     /** Read and verified in steps, so that the checksums find the bytes in the processor's cache. */
     private static final int STEP_BYTES = 4 * BlockChecksums.BLOCK_SIZE;
 
-    /** Of a segment's header: all that formatting changes, generation and stamp among it. */
+    /** The prefix of a segment's header that covers every field that formatting changes, including generation and stamp. */
     private static final int GUARD_BYTES = 128;
 
     private static final Duration BUFFER_PATIENCE = Duration.ofSeconds(5);
@@ -60,10 +60,10 @@ final class ChunkReader {
     }
 
     /**
-     * Fills the target from an offset that is in the chunk.
+     * Fills the target from an offset within the chunk.
      *
-     * @param pieces gets the checksums of what was read, cut at block borders; null if nobody wants them
-     * @throws IOException if the disk can't be read; a damaged segment is a mismatch
+     * @param pieces receives the checksums of the bytes read, split at block boundaries; null if not needed
+     * @throws IOException if the disk cannot be read; a damaged segment is reported as a mismatch
      */
     Outcome read(ChunkKey key, HotChunks.Hot located, long offset, ByteBuffer target, int @Nullable [] pieces)
             throws IOException {
@@ -135,9 +135,7 @@ final class ChunkReader {
         return verified ? new Outcome(Result.DONE, checksums) : Outcome.MISMATCH;
     }
 
-    /**
-     * Where a chunk's bytes are, or null if they moved meanwhile or can't be found again. Bytes are looked at by whoever reads them.
-     */
+    /** Locates a chunk's bytes, or returns null if they have moved or cannot be found. The reader verifies the bytes. */
     @Nullable
     LocatedChunk place(ChunkKey key, HotChunks.Hot located) throws ChunkException {
         ChunkEntry entry = located.entry();

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds and reads the chunks of one disk. Thread-safe.
  *
- * <p>A chunk is found in {@code recent}, then among the hot ones, then in the index. Readers hold nothing: they pin the segment, verify what
- * they read, and look the chunk up again when it doesn't verify, because it may have been moved or deleted under them.
+ * <p>A lookup tries {@code recent}, then the cache of hot chunks, then the index. Readers take no lock: they pin the segment and
+ * verify the bytes. After a mismatch they look the chunk up again, because it may have been moved or deleted concurrently.
  */
 final class ChunkReads {
     private static final int ATTEMPTS = 4;
@@ -54,7 +54,7 @@ final class ChunkReads {
         this.counters = counters;
     }
 
-    /** What is known of a chunk, or null if there is none. */
+    /** Returns a chunk's index entry, or null if the chunk does not exist. */
     @Nullable
     ChunkEntry lookup(ChunkKey key) throws ChunkException {
         RecentEntries.Recent fresh = recent.get(key);
@@ -125,8 +125,8 @@ final class ChunkReads {
     }
 
     /**
-     * What a failed look into the index means for the caller. An I/O error concerns the chunks whose entries are there; an index that is
-     * damaged is of no use any more.
+     * Converts a failed index lookup into the caller's error. An I/O error affects only some entries, whereas a damaged index fails
+     * the disk.
      */
     ChunkException indexFailed(IndexException e) {
         if (e.reason() == IndexException.Reason.DAMAGED) {
@@ -137,7 +137,7 @@ final class ChunkReads {
         return new ChunkException(ChunkError.DISK_FAILED, "the index of disk " + path + " can't be read", e);
     }
 
-    /** @param pieces gets the checksums of what was read, cut at block borders; null if nobody wants them */
+    /** @param pieces receives the checksums of the bytes read, split at block boundaries; null if not needed */
     void read(ChunkAddress address, long offset, ByteBuffer target, int @Nullable [] pieces) throws ChunkException {
         health.requireReadable();
         ChunkKey key = ChunkKey.of(address);

@@ -5,7 +5,7 @@ import io.coffer.common.id.DiskId;
 import java.util.List;
 import java.util.Optional;
 
-/** Told of chunks that are missing, can't be read or don't verify, to have them repaired; maybe more than once. Must be quick. */
+/** Receives missing, unreadable and corrupt chunks for repair, possibly more than once. It must be quick. */
 @FunctionalInterface
 public interface CorruptionListener {
     /** @param what is wrong, for people */

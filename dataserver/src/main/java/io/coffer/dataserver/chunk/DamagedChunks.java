@@ -14,13 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What becomes of a chunk of one disk that can't be read or doesn't verify: the index remembers it, and whoever repairs chunks is told. The
- * chunk stays where it is and is still read when asked for, because an error may pass. Thread-safe.
+ * Records one disk's unreadable and corrupt chunks in the index, and reports them for repair. Such a chunk stays in place and is
+ * still read on request, because the error may be transient. Thread-safe.
  */
 final class DamagedChunks {
     private static final Logger LOG = LoggerFactory.getLogger(DamagedChunks.class);
 
-    /** What is said of chunks whose bytes aren't those that were written. */
+    /** The message for a chunk whose bytes differ from those written. */
     static final String DOES_NOT_VERIFY = "doesn't verify";
 
     private final LocalDisk disk;

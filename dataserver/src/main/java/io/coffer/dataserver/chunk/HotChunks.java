@@ -6,10 +6,10 @@ import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of chunks read lately, with their block checksums. Thread-safe, bounded.
+ * Caches the entries and block checksums of recently read chunks. Thread-safe and bounded.
  *
- * <p>An entry that was looked up before a change and is put after it would be stale for ever. So every removal moves its stripe's
- * stamp, and an entry is taken only under the stamp that was current before its lookup began.
+ * <p>An entry that was looked up before a change and inserted after it would stay stale forever. So every removal advances its
+ * stripe's stamp, and an entry is accepted only if the stamp is unchanged since before its lookup.
  */
 final class HotChunks {
     private static final int STRIPES = 16;

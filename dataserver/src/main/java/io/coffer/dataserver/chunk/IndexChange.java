@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Something that happened in the segments and that the index has to learn. */
+/** A change in the segments that must be applied to the index. */
 sealed interface IndexChange {
     void addTo(IndexUpdate update) throws IndexException;
 

@@ -20,10 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One batch for the index in the making: changes of chunks, and what follows from them for the segments. Reads see the batch's own
- * changes. Used by one thread.
- */
+/** Builds one index batch from chunk changes and their effects on the segments. Reads see the batch's own changes. Used by one thread. */
 final class IndexUpdate {
     private final ChunkIndex index;
     private final LocalDisk disk;
@@ -130,7 +127,7 @@ final class IndexUpdate {
         }
     }
 
-    /** What became of the region is in this batch. */
+    /** Notes that this batch contains the region's outcome. */
     void settle(Region region) {
         region.settle();
         touched.add(region.place().segment());

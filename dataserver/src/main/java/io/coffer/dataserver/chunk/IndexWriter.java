@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the index up to what is durable in the segments, behind the acknowledgements. A platform thread of its own, the index's only
- * writer.
+ * Updates the index with durable changes after they were acknowledged. It is the index's only writer and has its own platform
+ * thread.
  *
- * <p>Doesn't bound its queue, because who fills it is a committer that mustn't wait: those who begin something ask {@link #isBehind}.
+ * <p>Its queue is unbounded, because the committer that fills it must not block. Instead, new operations check {@link #isBehind}.
  */
 final class IndexWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(IndexWriter.class);
@@ -51,7 +51,7 @@ final class IndexWriter implements AutoCloseable {
     private boolean closing;
     private @Nullable IndexException broken;
 
-    /** What follows belongs to the thread. */
+    /** The fields from here on belong to the writer's thread. */
     private long nextDead;
 
     private long bytesSinceFlush;

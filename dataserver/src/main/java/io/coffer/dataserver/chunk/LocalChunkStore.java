@@ -29,10 +29,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The chunks of this node's disks. Thread-safe. Blocks on the disk, so only that disk's own threads should call it; a commit's future completes on the committer's thread of its disk, so
- * what depends on it must be quick.
+ * Stores chunks on this node's disks. It blocks on the disk, so only that disk's threads should call it. A commit's future completes
+ * on the disk's committer thread, so continuations must be quick. Thread-safe.
  *
- * <p>The highest epoch that any request named is remembered per volume, on the disk it named too; a lower one is refused from then on.
+ * <p>The highest epoch that any request has named is remembered for each volume, also on the addressed disk, and lower epochs are
+ * refused.
  */
 public final class LocalChunkStore implements OwnChunks {
     /** Replaced as a whole when a disk joins. */
@@ -50,7 +51,7 @@ public final class LocalChunkStore implements OwnChunks {
         this(disks, (chunk, what) -> {});
     }
 
-    /** @param corruptions told of what others miss here */
+    /** @param corruptions receives the chunks that other processes report as missing here */
     public LocalChunkStore(Collection<ChunkDisk> disks, CorruptionListener corruptions) {
         this.corruptions = corruptions;
         disks.forEach(disk -> add(disk, Map.of()));
@@ -163,8 +164,8 @@ public final class LocalChunkStore implements OwnChunks {
     }
 
     /**
-     * Reads, and tells the checksums of what was read for whoever verifies it again: a piece ends at each border of a block, so there are
-     * {@link BlockChecksums#piecesIn} of them.
+     * Reads bytes and returns their checksums, so that the receiver can verify them again. A piece ends at each block boundary, so
+     * there are {@link BlockChecksums#piecesIn} pieces.
      */
     public void read(ChunkAddress chunk, long offset, ByteBuffer target, int[] pieces) throws ChunkException {
         count(target.remaining());

@@ -21,8 +21,8 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Writes one record, from the caller's thread, and hands it to the committer. The bytes' checksums are computed as they pass and
- * compared with the sender's.
+ * Writes one record on the caller's thread and hands it to the committer. It computes checksums as the bytes pass, and compares them
+ * with the sender's.
  */
 public final class LocalChunkWriter implements ChunkWriter {
     private final LocalDisk disk;

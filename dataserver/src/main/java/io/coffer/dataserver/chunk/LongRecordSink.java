@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A long record goes past the page cache, collected in pieces: while one is being written the next one fills, if there is a second
- * buffer for it. The head is written the ordinary way.
+ * Writes a long record in pieces, bypassing the page cache. If a second buffer is available, the next piece fills while one is
+ * written. The head is written through the page cache.
  */
 final class LongRecordSink extends RecordSink {
     private final LocalDisk disk;

@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is durable in the segments and not yet in the index. Read before the index; an entry leaves only after the index has it.
- * Thread-safe. Bounded by what the index writer lets in.
+ * Holds the entries that are durable in the segments but not yet in the index. It is read before the index, and an entry leaves only
+ * after the index has it. Thread-safe; the index writer's backpressure bounds it.
  */
 final class RecentEntries {
     private final Map<ChunkKey, Recent> entries = new ConcurrentHashMap<>();

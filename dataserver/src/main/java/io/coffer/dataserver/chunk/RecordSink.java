@@ -14,11 +14,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts a record's bytes into its region, in whole pages only: a page that is written in part and isn't in memory would have to be read
- * first. The header goes last. Used by one thread at a time.
+ * Writes a record into its region in whole pages, because a partial write of an uncached page would need a read first. The header is
+ * written last. Used by one thread at a time.
  *
- * <p>The exception is when few buffers are left. A record that would hold one while it waits for more bytes then writes parts of pages instead,
- * so that slow senders cannot take the last buffers from the others.
+ * <p>When few buffers are left, a record writes partial pages instead of holding a buffer while it waits for more bytes, so that
+ * slow senders cannot take the last buffers.
  */
 abstract sealed class RecordSink permits RecordSink.Staged, RecordSink.Direct, LongRecordSink {
     /** One of this many buffers is kept for records that are being finished. */

@@ -3,7 +3,7 @@ package io.coffer.dataserver.chunk;
 import io.coffer.dataserver.format.SegmentEntry;
 
 /**
- * How much of a segment's generation is needed.
+ * The live data in one generation of a segment.
  *
  * @param liveBytes of records, as are all
  * @param erasedBytes of holes

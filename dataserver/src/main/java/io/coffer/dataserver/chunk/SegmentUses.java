@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
-/** What is needed of each segment of a disk. Changed by the index writer's thread, read by any. */
+/** Tracks the live data in each segment of a disk. The index writer's thread changes it, and any thread may read it. */
 final class SegmentUses {
     private final Map<Long, SegmentUse> uses = new ConcurrentHashMap<>();
 
-    /** Of the segment's given generation; nothing of another one counts. */
+    /** Returns the use of the segment's given generation, ignoring other generations. */
     SegmentUse of(long segment, long generation) {
         SegmentUse use = uses.get(segment);
         return use != null && use.generation() == generation ? use : SegmentUse.none(generation);
@@ -32,7 +32,7 @@ final class SegmentUses {
         return use.liveRecords() == 0 && (segment.kind() == SegmentHeader.Kind.DATA || use.lastDead() < erasedBefore);
     }
 
-    /** Whether the index has been told of this generation of the segment. */
+    /** Whether the index knows this generation of the segment. */
     boolean knows(long segment, long generation) {
         SegmentUse use = uses.get(segment);
         return use != null && use.generation() == generation;

@@ -1,6 +1,6 @@
 package io.coffer.dataserver.chunk;
 
-/** Why a record is written. */
+/** The reason for which a record is written. */
 enum WritePurpose {
     /** A chunk that isn't there yet. */
     CREATE,

@@ -3,8 +3,8 @@ package io.coffer.dataserver.disk;
 import io.coffer.common.chunk.ChunkException;
 
 /**
- * Told what became of a commit, once, on the committer's thread: it must be quick, mustn't wait and mustn't throw. If {@link #durable} does
- * throw, which is a bug, {@link #failed} is called after it, so that nobody waits for ever.
+ * Receives the result of a commit, once, on the committer's thread. It must be quick and must neither block nor throw. If
+ * {@link #durable} throws through a bug, {@link #failed} is called afterwards, so that no caller waits forever.
  */
 public interface CommitOutcome {
     void durable();

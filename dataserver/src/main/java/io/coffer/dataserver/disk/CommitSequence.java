@@ -4,10 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Numbers the commits of a disk, and knows up to which number all have finished. Thread-safe.
+ * Numbers the commits of a disk, and tracks the number up to which all have finished. Thread-safe.
  *
- * <p>Every record header carries that knowledge, so that after a crash a record that doesn't verify is known to be either torn
- * (it never finished) or rotten (it had).
+ * <p>Every record header carries that number, so recovery can tell whether a corrupt record is a torn write or was damaged after its
+ * commit.
  */
 final class CommitSequence {
     /** Unfinished ones in the order they began; guarded by this. */

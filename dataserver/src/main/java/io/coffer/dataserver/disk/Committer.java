@@ -18,10 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the commits of one disk durable: all that wait, with one sync per segment they are in, side by side (see
- * {@link SegmentSyncs}). It has a platform thread of its own, because syncs block it; while it syncs, the next group gathers.
+ * Performs the group commit of one disk: it makes all waiting commits durable, with one sync for each segment, in parallel (see
+ * {@link SegmentSyncs}). It has its own platform thread, because syncs block. The next group accumulates during a sync.
  *
- * <p>A failed write or sync fails the group, and every group after it: see {@link DiskHealth}.
+ * <p>A failed write or sync fails the group and all later groups: see {@link DiskHealth}.
  */
 final class Committer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
@@ -43,7 +43,7 @@ final class Committer implements AutoCloseable {
     private boolean asleep;
     private boolean closing;
 
-    /** What the thread took last, and how many of that know their outcome. */
+    /** The thread's current group, and how many of its commits have been given their outcome. */
     private List<Pending> taken = List.of();
 
     private int answered;
@@ -222,7 +222,7 @@ final class Committer implements AutoCloseable {
         }
     }
 
-    /** What went wrong, if anything. */
+    /** The failures of a group, if any. */
     private record Results(
             MarksLog.Written written,
             @Nullable ChunkException ofMarks,

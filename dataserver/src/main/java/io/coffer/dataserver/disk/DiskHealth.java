@@ -14,11 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a disk is still good for. It only gets worse, except that a full one may get room again and a hanging one may answer again. Thread-safe.
+ * Tracks which operations a disk still supports. Its state only worsens, except that a full disk may regain space and a hanging one
+ * may respond again. Thread-safe.
  *
- * <p>After a failed write or sync nothing is written any more: what the kernel kept in memory of it may be lost or not, and no
- * later success would say. Chunks acknowledged before are still read, because they were durable, and every read is verified; they may be
- * the last copy. A disk on which reads fail everywhere is given up altogether; bad sectors in a few places aren't a reason.
+ * <p>A failed write or sync stops all writes, because the kernel may have dropped the cached data and no later success would reveal
+ * that. Acknowledged chunks are still read: they were durable, every read is verified, and they may be the last copy. A disk is
+ * abandoned if reads fail everywhere, but not for a few bad sectors.
  */
 public final class DiskHealth {
     private static final Logger LOG = LoggerFactory.getLogger(DiskHealth.class);
@@ -43,7 +44,7 @@ public final class DiskHealth {
     private final HangWatch hangWatch;
     private final AtomicReference<State> state = new AtomicReference<>(State.HEALTHY);
 
-    /** Segments in which reads failed since the last one that went well; guarded by itself. */
+    /** The segments in which reads have failed since the last successful read. Guarded by itself. */
     private final Set<Long> unreadable = new HashSet<>();
 
     private volatile boolean anyUnreadable;

@@ -3,7 +3,10 @@ package io.coffer.dataserver.disk;
 import io.coffer.common.id.DiskId;
 import java.io.IOException;
 
-/** There is nothing where a disk should be. A known one isn't mounted or is lost, which only an operator can tell; a new one isn't mounted. */
+/**
+ * Signals that a disk's directory is empty or absent. A new disk is then not mounted. A known disk is either not mounted or lost,
+ * which only an operator can tell.
+ */
 public final class DiskMissingException extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -5,7 +5,7 @@ import io.coffer.dataserver.format.RecordLayout;
 import io.coffer.dataserver.format.SegmentHeader;
 
 /**
- * How a disk is used.
+ * Configures the use of a disk.
  *
  * @param segmentBytes the size of a segment; 0 to choose by the size of the disk. A longer record gets a segment of its own size
  * @param marksSegmentBytes the size of a segment of marks

@@ -1,6 +1,6 @@
 package io.coffer.dataserver.disk;
 
-/** A directory that isn't this node's to use. The message is one line for the operator; nothing was changed. */
+/** Signals that this node must not use a directory. The message is one line for the operator, and nothing was changed. */
 public final class DiskRefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -7,10 +7,10 @@ import io.coffer.dataserver.format.DataserverLimits;
 import java.io.IOException;
 
 /**
- * Keeps part of a disk free: what deletes and the index need when it is full. Thread-safe.
+ * Reserves the space that deletes and the index need on a full disk. Thread-safe.
  *
- * <p>New segments are refused when they would go into the reserve; all writes are, when somebody else has used up half of it. It is asked
- * again and again, so a disk recovers without a restart.
+ * <p>A new segment is refused if it would use the reserve. All writes are refused if something else has consumed half of the
+ * reserve. Free space is polled, so a disk recovers without a restart.
  */
 final class DiskSpace {
     private final FileSystem files;

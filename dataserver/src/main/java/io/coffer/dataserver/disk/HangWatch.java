@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that a disk hangs: a call to it has not returned for many seconds. New requests are then refused at once, and later the disk counts as
- * failed. Both end when the call returns. Thread-safe; nothing here waits for the disk.
+ * Detects a hanging disk, on which a call has not returned for many seconds. New requests are then refused at once, and later the
+ * disk counts as failed. Both states end when the call returns. Thread-safe; it never waits for the disk.
  */
 public final class HangWatch {
     private static final Logger LOG = LoggerFactory.getLogger(HangWatch.class);

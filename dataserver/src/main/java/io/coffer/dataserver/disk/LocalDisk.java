@@ -28,11 +28,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One disk as a set of segments. Thread-safe; its threads are the committer and those of {@link SegmentSyncs} and {@link LongWrites}.
+ * Manages one disk as a set of segments. Thread-safe; it runs the committer and the threads of {@link SegmentSyncs} and
+ * {@link LongWrites}.
  *
- * <p>A record is durable when its commit's outcome says so, and not before. What is where is for the index to know.
+ * <p>A record is durable only once its commit's outcome says so. The index, not this class, tracks the locations of records.
  *
- * <p>Life: {@link #open}; a scan of what the index doesn't cover and {@link #reopen} of what isn't full; {@link #start}; then appends.
+ * <p>The life cycle is {@link #open}, a scan of the records that the index lacks, {@link #reopen} of unfilled segments,
+ * {@link #start}, and then appends.
  */
 public final class LocalDisk implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalDisk.class);
@@ -73,18 +75,18 @@ public final class LocalDisk implements AutoCloseable {
     }
 
     /**
-     * What the disk needs from its user.
+     * The callbacks that the disk needs from its user.
      *
-     * @param epochs the epochs of all volumes the disk knows
-     * @param marksDurable told of each region of marks after the outcomes of its marks were told; to be settled
-     * @param threads makes the disk's own threads
+     * @param epochs supplies the epochs of all volumes that the disk knows
+     * @param marksDurable receives each region of marks after their outcomes were delivered, and must settle it
+     * @param threads creates the disk's threads
      */
     public record Hooks(Supplier<List<Mark.Epoch>> epochs, Consumer<Region> marksDurable, Threads threads) {}
 
     /**
      * Finds the segments.
      *
-     * @param known what the index knows of them, by id
+     * @param known the index's entries for them, by id
      */
     public static LocalDisk open(
             DiskDirectory directory,
@@ -175,8 +177,9 @@ public final class LocalDisk implements AutoCloseable {
     }
 
     /**
-     * Begins to write what remains in the buffer, {@code at} bytes into the region, past the page cache where that is possible; see
-     * {@link io.coffer.common.io.StorageFile#writeUncached}. Before it is over nobody may touch the buffer, or end the region.
+     * Starts writing the buffer's remaining bytes at offset {@code at} of the region, bypassing the page cache if possible; see
+     * {@link io.coffer.common.io.StorageFile#writeUncached}. Until it finishes, the buffer must not be touched and the region must
+     * not be ended.
      */
     public LongWrite beginWrite(Region region, ByteBuffer data, long at) {
         return longWrites.begin(region, data, at);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** A write under way, see {@link LocalDisk#beginWrite}. */
+/** A write in progress; see {@link LocalDisk#beginWrite}. */
 public final class LongWrite {
     private final CompletableFuture<Void> over;
 

@@ -12,8 +12,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Writes to one disk past the page cache, on a few platform threads: such a write waits for the disk, and a virtual thread that did
- * would keep a processor from the others. What waits here is bounded by the buffers it waits in. Thread-safe.
+ * Performs one disk's uncached writes on a few platform threads, because such a write blocks and would pin a virtual thread's
+ * carrier. The queue is bounded by the number of buffers. Thread-safe.
  */
 final class LongWrites implements AutoCloseable {
     private static final long IDLE_SECONDS = 30;
@@ -31,7 +31,7 @@ final class LongWrites implements AutoCloseable {
         pool.allowCoreThreadTimeOut(true);
     }
 
-    /** Begins to write what remains in the buffer, which nobody may touch until the write is over. */
+    /** Starts writing the buffer's remaining bytes. The buffer must not be touched until the write finishes. */
     LongWrite begin(Region region, ByteBuffer data, long at) {
         return new LongWrite(CompletableFuture.runAsync(
                 () -> {

@@ -11,7 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The segment that each volume member's records go into at the moment. Thread-safe. */
+/** Tracks the segment that currently receives each volume member's records. Thread-safe. */
 final class OpenSegments {
     private final SegmentTable table;
     private final DiskHealth health;

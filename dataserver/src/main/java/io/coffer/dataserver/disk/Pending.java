@@ -2,7 +2,7 @@ package io.coffer.dataserver.disk;
 
 import io.coffer.dataserver.format.Mark;
 
-/** What waits for the next sync of a disk. */
+/** An item that waits for a disk's next sync. */
 sealed interface Pending {
     CommitOutcome outcome();
 

@@ -7,9 +7,9 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes of a segment that one writer has for itself. It ends in one of two ways: {@link #abandon}, or a commit, after which
- * whoever keeps the index calls {@link #settle}; all writes that were begun must be over by then. Used by one thread at a time,
- * but for those writes.
+ * A range of a segment that is reserved for one writer. It ends either with {@link #abandon} or with a commit, after which the index
+ * writer calls {@link #settle}. All started writes must have finished by then. Apart from those writes, one thread at a time uses
+ * it.
  */
 public final class Region {
     private final Segment segment;
@@ -45,7 +45,7 @@ public final class Region {
         return length;
     }
 
-    /** What a record in this region must carry. */
+    /** Returns the segment header whose values a record in this region must carry. */
     public SegmentHeader header() {
         return segment.header();
     }

@@ -14,21 +14,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One segment file. Thread-safe.
+ * Represents one segment file. Thread-safe.
  *
- * <p>Whoever reads or writes it pins it: while pinned, the file stays open and the generation stays. {@code pins} counts the pins;
- * {@link #EXCLUSIVE} says that somebody who found no pins closes or formats the file, holding {@code fileLock} meanwhile.
+ * <p>Readers and writers pin it, which keeps the file open and the generation unchanged. {@code pins} counts them.
+ * {@link #EXCLUSIVE} means that a thread found no pins and is closing or formatting the file while holding {@code fileLock}.
  *
- * <p>Space is handed out at the tail in {@link Region regions}. A region is unsettled until what became of it is in the index;
- * below the first unsettled one the index covers the segment.
+ * <p>Space is allocated at the tail in {@link Region regions}. A region is unsettled until its outcome is in the index, which covers
+ * the segment up to the first unsettled region.
  */
 public final class Segment {
     private static final Logger LOG = LoggerFactory.getLogger(Segment.class);
     private static final int EXCLUSIVE = -1;
 
-    /** What a segment is used for at the moment. */
+    /** The current use of a segment. */
     public enum Phase {
-        /** Formatted for nobody, in the free pool. */
+        /** Formatted without an owner, and in the free pool. */
         FREE,
         /** Taking records. */
         OPEN,
@@ -69,7 +69,7 @@ public final class Segment {
     private volatile long volume;
     private volatile int member;
 
-    /** What follows is guarded by {@code tailLock}. */
+    /** Guards the fields that follow. */
     private final Object tailLock = new Object();
 
     private long tail = SegmentHeader.RECORDS_START;
@@ -202,7 +202,7 @@ public final class Segment {
         return true;
     }
 
-    /** Pins whatever generation there is; for those who know that nobody else formats it. */
+    /** Pins the current generation, whichever it is. The caller must know that no other thread is formatting the segment. */
     void pin() throws IOException {
         if (!pin(generation)) {
             throw new SegmentDamagedException(SegmentFiles.path(id) + " is gone");
@@ -257,8 +257,8 @@ public final class Segment {
     }
 
     /**
-     * Closes the file if nobody pins it and nobody did since the last call. Doesn't wait for others that open or close it: they may do the
-     * same to a file of the caller's.
+     * Closes the file if it has not been pinned since the last call. It does not wait for threads that are opening or closing the
+     * file, because they may be doing the same to one of the caller's files.
      */
     boolean closeIfIdle() {
         if (used) {
@@ -275,7 +275,7 @@ public final class Segment {
         }
     }
 
-    /** Formats the file with the next generation for a new use, whatever is in it, unless somebody pins it. */
+    /** Formats the file with the next generation for a new use, regardless of its content, unless it is pinned. */
     boolean format(SegmentHeader next, Phase nextPhase, boolean allocate) throws IOException {
         IOException[] failure = new IOException[1];
         boolean done = exclusively(() -> {
@@ -311,7 +311,7 @@ public final class Segment {
         }
     }
 
-    /** Marks the segment as gone, unless somebody pins it; its file may be deleted then. */
+    /** Marks the segment as gone unless it is pinned. Its file may then be deleted. */
     boolean retire() {
         return exclusively(() -> phase = Phase.GONE);
     }
@@ -346,7 +346,7 @@ public final class Segment {
         }
     }
 
-    /** Closes the file whoever uses it; at the end. */
+    /** Closes the file at shutdown, even if it is in use. */
     void closeForGood() {
         fileLock.lock();
         try {

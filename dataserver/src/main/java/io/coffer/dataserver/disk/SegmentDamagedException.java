@@ -2,7 +2,7 @@ package io.coffer.dataserver.disk;
 
 import java.io.IOException;
 
-/** A segment file isn't there, or isn't the one it should be: what it held has to be repaired. The disk as such works. */
+/** Signals that a segment file is missing or is the wrong one, so its chunks must be repaired. The disk itself works. */
 public final class SegmentDamagedException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The segment files of one disk that are open: a bounded number of those that nobody uses right now. Thread-safe.
+ * Tracks the open segment files of one disk, and bounds the number of idle ones. Thread-safe.
  *
- * <p>A file that was used since it was last looked at gets a second chance, so that no read has to keep an order.
+ * <p>Eviction gives a recently used file a second chance, so reads need not maintain an order.
  */
 final class SegmentFiles {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentFiles.class);
@@ -38,7 +38,7 @@ final class SegmentFiles {
     private final boolean readOnly;
     private final int maxOpen;
 
-    /** Opened ones in the order they were opened; guarded by itself. */
+    /** The open segments in the order of their opening. Guarded by itself. */
     private final ArrayDeque<Segment> opened = new ArrayDeque<>();
 
     private final Queue<Segment> newlyLost = new ConcurrentLinkedQueue<>();
@@ -158,10 +158,10 @@ final class SegmentFiles {
     }
 
     /**
-     * What a segment's file says of itself.
+     * Reads a segment file's header.
      *
-     * @throws SegmentDamagedException if no copy of it is whole, or it is another segment's
-     * @throws SegmentUnreadableException if an I/O error keeps that from being known, at each of several attempts
+     * @throws SegmentDamagedException if no copy of the header is intact, or it belongs to another segment
+     * @throws SegmentUnreadableException if each of several attempts ends in an I/O error
      */
     SegmentHeader header(long id) throws IOException {
         for (int attempt = 1; ; attempt++) {

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Syncs the segments of one group of commits side by side. Syncs that wait together share the file system's journal commit and the flush
- * of the disk's cache, so many take little longer than one. Only the {@link Committer} calls it, so at most one group waits here.
+ * Syncs the segments of one commit group in parallel. Concurrent syncs share the file system's journal commit and the disk's cache
+ * flush, so many take little longer than one. Only the {@link Committer} calls it, so at most one group waits here.
  */
 final class SegmentSyncs implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentSyncs.class);

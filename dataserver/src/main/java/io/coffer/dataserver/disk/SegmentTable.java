@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** All segments of one disk, and those that are free. Thread-safe. */
+/** Tracks all segments of one disk and the free ones among them. Thread-safe. */
 final class SegmentTable {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentTable.class);
     private static final String UNFINISHED = ".new";
@@ -39,7 +39,7 @@ final class SegmentTable {
     private final Map<Long, Segment> segments = new ConcurrentHashMap<>();
     private final AtomicLong nextId = new AtomicLong(1);
 
-    /** Formatted for nobody and allocated in full; guarded by itself each. */
+    /** Fully allocated segments without an owner. Each queue is guarded by itself. */
     private final ArrayDeque<Segment> freeData = new ArrayDeque<>();
 
     private final ArrayDeque<Segment> freeMarks = new ArrayDeque<>();
@@ -320,9 +320,9 @@ final class SegmentTable {
     }
 
     /**
-     * Takes back a full segment that nothing live is in, and that no durable part of the index names.
+     * Frees a full segment that has no live data and that no durable part of the index names.
      *
-     * @return whether it is free now; if not, somebody is still using it
+     * @return whether it is free now; otherwise it is still in use
      */
     boolean free(Segment segment) throws ChunkException {
         boolean data = segment.kind() == SegmentHeader.Kind.DATA;

@@ -2,7 +2,7 @@ package io.coffer.dataserver.disk;
 
 import java.io.IOException;
 
-/** An I/O error kept a segment file from being opened. It may pass, so nothing may be concluded from it about what the file holds. */
+/** Signals that an I/O error prevented opening a segment file. The error may be transient, so it says nothing about the file's content. */
 public final class SegmentUnreadableException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -21,9 +21,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where each chunk of a disk is. See docs/internals/formats/chunk-index.md. Thread-safe, with one writer at a time.
+ * Maps each chunk of a disk to its location. See docs/internals/formats/chunk-index.md. Thread-safe, with one writer at a time.
  *
- * <p>What is durable is a prefix of the batches applied; after {@link #flush}, all of them.
+ * <p>A prefix of the applied batches is durable, and after {@link #flush} all of them are.
  */
 public final class ChunkIndex implements AutoCloseable {
     public static final String DIRECTORY = "index";

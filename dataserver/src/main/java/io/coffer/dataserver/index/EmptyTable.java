@@ -2,7 +2,7 @@ package io.coffer.dataserver.index;
 
 import org.jspecify.annotations.Nullable;
 
-/** Nothing, for ever. */
+/** A table that is always empty. */
 final class EmptyTable implements IndexSource {
     @Override
     public byte @Nullable [] get(byte[] key) {

@@ -2,13 +2,13 @@ package io.coffer.dataserver.index;
 
 import java.io.IOException;
 
-/** The index can't answer or take a change. Nothing is lost: it can be rebuilt from the segments. */
+/** Signals that the index cannot be read or changed. No data are lost, because it can be rebuilt from the segments. */
 public final class IndexException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** What is the matter. */
+    /** The cause of the failure. */
     public enum Reason {
-        /** What it has stored isn't what it wrote: it has to be rebuilt. */
+        /** The stored index is corrupt and must be rebuilt. */
         DAMAGED,
         /** The disk is full; the same call may succeed later. */
         NO_SPACE,

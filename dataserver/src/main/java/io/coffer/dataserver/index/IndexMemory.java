@@ -8,7 +8,7 @@ import org.rocksdb.Priority;
 import org.rocksdb.RocksDB;
 import org.rocksdb.WriteBufferManager;
 
-/** The memory that the indexes of all disks share: a block cache, out of which the write buffers are taken too. */
+/** The memory that the indexes of all disks share: a block cache, to which the write buffers are charged too. */
 public final class IndexMemory implements AutoCloseable {
     static {
         RocksDB.loadLibrary();

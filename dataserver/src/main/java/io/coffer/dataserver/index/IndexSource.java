@@ -2,7 +2,7 @@ package io.coffer.dataserver.index;
 
 import org.jspecify.annotations.Nullable;
 
-/** Sorted bytes that can be read: keys compare as unsigned bytes. Thread-safe. */
+/** A readable key-value table, sorted by unsigned bytes. Thread-safe. */
 interface IndexSource {
     byte @Nullable [] get(byte[] key) throws IndexException;
 

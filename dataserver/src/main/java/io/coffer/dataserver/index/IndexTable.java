@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorted bytes under the index that can be changed. What is durable is always a prefix of the batches written. Thread-safe; one
+ * The writable key-value table that stores the index. A prefix of the written batches is always durable. Thread-safe, with one
  * writer at a time.
  */
 interface IndexTable extends IndexSource {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Changes in memory over a table that can't be written: what a start replays on a read-only disk. */
+/** Keeps changes in memory on top of an unwritable table. It holds the records that recovery replays on a read-only disk. */
 final class OverlayTable implements IndexTable {
     private final IndexSource below;
 

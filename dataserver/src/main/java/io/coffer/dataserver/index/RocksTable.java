@@ -22,7 +22,7 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * A table in RocksDB without its log: the segments are the log.
+ * Stores a table in RocksDB without a write-ahead log, because the segments serve as the log.
  *
  * <p>A call into a closed RocksDB crashes the process, so every call holds a lock that closing waits for.
  */

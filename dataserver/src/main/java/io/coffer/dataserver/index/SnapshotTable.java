@@ -16,8 +16,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table in memory that is written as a whole with each flush: for disks that are simulated, where RocksDB can't go. Loses
- * what isn't flushed, as RocksDB does without its log.
+ * Keeps a table in memory and writes all of it at each flush, for simulated disks, which RocksDB cannot use. Like RocksDB without
+ * its log, it loses unflushed changes.
  */
 final class SnapshotTable implements IndexTable {
     private static final String FILE = "snapshot";

@@ -4,7 +4,7 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
-/** Takes no more requests from a caller that doesn't take its answers, which would pile up. */
+/** Stops reading requests from a caller that does not read its responses, which would otherwise accumulate. */
 @ChannelHandler.Sharable
 final class AnswerBackpressure extends ChannelInboundHandlerAdapter {
     static final AnswerBackpressure INSTANCE = new AnswerBackpressure();

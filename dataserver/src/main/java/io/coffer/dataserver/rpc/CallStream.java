@@ -9,7 +9,7 @@ import io.coffer.common.trace.Work;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** A question with one answer. */
+/** Serves a request with a single response. */
 final class CallStream extends ServerStream implements DiskQueue.Task {
     private final int timeoutMillis;
     private final Question question;
@@ -72,7 +72,7 @@ final class CallStream extends ServerStream implements DiskQueue.Task {
         }
     }
 
-    /** What began goes on: a delete that is half done helps nobody. */
+    /** A started call continues, because a half-finished delete is of no use. */
     @Override
     void cancel() {
         cancelled = true;

@@ -54,19 +54,19 @@ public final class ChunkServer implements AutoCloseable {
     private final EventLoopGroup eventLoops;
     private final Set<ServerConnection> connections = ConcurrentHashMap.newKeySet();
 
-    /** Of the connections; what is accepted while they are closed is closed too. */
+    /** The channels of all connections. One that is accepted during the shutdown is closed too. */
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
     private final Channel listening;
     private volatile Set<NodeId> dismissed = Set.of();
 
     /**
-     * What the server holds at the moment, and what it has done.
+     * The server's current load and totals.
      *
-     * @param writeBytes set aside for writes, of {@code maxWriteBytes}
-     * @param readBytes on their way to callers, of {@code maxReadBytes}
-     * @param requests that were taken
-     * @param turnedAway requests that were not, because there was too much to do
+     * @param writeBytes reserved for writes, out of {@code maxWriteBytes}
+     * @param readBytes being sent to callers, out of {@code maxReadBytes}
+     * @param requests the accepted requests
+     * @param turnedAway the requests refused because of overload
      */
     public record Load(
             int connections,
@@ -216,7 +216,7 @@ public final class ChunkServer implements AutoCloseable {
         }
     }
 
-    /** What is under way is given up. */
+    /** Aborts the running requests. */
     @Override
     public void close() {
         listening.close().awaitUninterruptibly();

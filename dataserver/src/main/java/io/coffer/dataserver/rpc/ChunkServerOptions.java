@@ -3,7 +3,7 @@ package io.coffer.dataserver.rpc;
 import java.time.Duration;
 
 /**
- * How much the chunk server takes on at a time.
+ * Limits the chunk server's concurrent work.
  *
  * @param windowBytes of a write that may be under way to its disk
  * @param writeBytes windows of all writes together; more writes are refused

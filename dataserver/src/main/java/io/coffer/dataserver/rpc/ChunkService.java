@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 
 /**
- * What the connections of a server share.
+ * Holds the state that a server's connections share.
  *
  * @param store for tasks that run on a thread of their disk
  * @param dispatching the same store for tasks that concern several disks

@@ -7,15 +7,15 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fixed amount of something, such as bytes of memory or open requests, that the disks of a node share. A disk gets no more while it would
- * hold more than it leaves to the others. So a disk that hangs, and gives nothing back, can't take everything: with <i>n</i> such disks, a
- * share of 1/(<i>n</i> + 1) stays free. Thread-safe; never blocks.
+ * Shares a fixed resource, such as memory or request slots, among a node's disks. A disk gets no more if it would then hold more
+ * than remains for the others. So a hanging disk, which releases nothing, cannot take everything: with <i>n</i> such disks, a share
+ * of 1/(<i>n</i> + 1) stays free. Thread-safe; never blocks.
  */
 final class DiskBudget {
     private final long max;
     private final BooleanSupplier severalDisks;
 
-    /** What each disk holds, if it holds anything; guarded by this, as is the next. */
+    /** The non-zero amount that each disk holds. This field and the next are guarded by {@code this}. */
     private final Map<@Nullable DiskId, Long> held = new HashMap<>();
 
     private long used;

@@ -16,7 +16,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** A call from this process that one of a disk's threads makes, while the caller waits for it with a deadline. */
+/** Runs a local call on one of a disk's threads, while the caller waits with a deadline. */
 final class DiskCall<T> implements DiskQueue.Task {
     private static final Duration DEADLINE = Duration.ofSeconds(DataserverLimits.DISK_DEADLINE_SECONDS);
 

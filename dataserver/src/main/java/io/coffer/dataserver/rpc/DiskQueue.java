@@ -9,8 +9,8 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests that wait for one disk, and the few threads that do them in order. A request takes the memory that it needs when a thread is
- * about to do it, so those that wait hold none, and can leave at any time. One that can't have its memory yet is passed over. Thread-safe.
+ * Queues the requests for one disk, which a few threads execute in order. A request acquires its memory just before it runs, so
+ * waiting requests hold none and can leave at any time. A request whose memory is not yet available is skipped. Thread-safe.
  */
 final class DiskQueue {
     private final Executor threads;
@@ -21,12 +21,12 @@ final class DiskQueue {
 
     private int running;
 
-    /** Whether something waits. Set before anybody looks for free memory, so that whoever frees some afterwards sees it. */
+    /** Whether a request is waiting. It is set before checking for free memory, so a thread that frees memory afterwards sees it. */
     private volatile boolean hasWaiting;
 
     /** A piece of work for the disk. */
     interface Task {
-        /** For whom it is. What can't begin now keeps the caller's other tasks behind it in their order. */
+        /** Identifies the caller. A task that cannot start yet holds back the caller's later tasks, to keep their order. */
         Object caller();
 
         /** Takes what it needs to run now, or nothing. Called with the queue's lock held: quick. */

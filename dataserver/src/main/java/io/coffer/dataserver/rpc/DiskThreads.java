@@ -17,10 +17,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads that wait for disks. Each disk has its own platform threads (a native call occupies a virtual thread's carrier, so one slow disk
- * would stop all), some for reads and some for writes, because writes stand still when the kernel has too much to write back, and reads
- * needn't. Nothing that waits for the network or for a sync may run on these. Questions to a disk's index, deletes and fences, which do wait
- * for syncs, have threads of their own. What waits for a disk is bounded by the number of requests that it may have.
+ * Gives each disk its own platform threads, because a native call pins a virtual thread's carrier and one slow disk would stall all.
+ * Reads and writes have separate threads, so reads continue while kernel writeback stalls writes. These threads must not wait for
+ * the network or a sync. Index queries, deletes and fences, which do wait for syncs, have further threads. A disk's request limit
+ * bounds its queues.
  */
 final class DiskThreads implements AutoCloseable {
     private static final long IDLE_SECONDS = 30;
@@ -31,7 +31,7 @@ final class DiskThreads implements AutoCloseable {
     private final Threads maker;
     private final List<ExecutorService> pools = new CopyOnWriteArrayList<>();
 
-    /** Of the disks that were asked for. */
+    /** The read queues of the disks used so far. */
     private final Map<DiskId, DiskQueue> reading = new ConcurrentHashMap<>();
 
     private final Map<DiskId, DiskQueue> writing = new ConcurrentHashMap<>();

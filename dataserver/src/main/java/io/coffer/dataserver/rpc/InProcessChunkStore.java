@@ -32,8 +32,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's chunks for callers in the same process. No caller's thread makes a call that can block on a disk. A request that memory can
- * serve is done at once; any other goes to the disk's own threads, like a remote one, and is awaited with a deadline. Thread-safe.
+ * Serves this node's chunks to callers in the same process, whose threads never block in a disk call. A request that memory can
+ * serve completes at once. Any other runs on the disk's threads, like a remote one, and is awaited with a deadline. Thread-safe.
  */
 public final class InProcessChunkStore implements OwnChunks, AutoCloseable {
     private final LocalChunkStore store;

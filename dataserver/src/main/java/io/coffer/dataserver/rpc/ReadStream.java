@@ -12,8 +12,8 @@ import io.netty.buffer.ByteBuf;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * A read: pieces go from the disk into a buffer, are verified there, and leave from it. Between pieces it may wait for the network, but on no
- * thread. The memory of a piece is taken when a thread of the disk is about to read it.
+ * Serves one read. Each piece is read into a buffer, verified there and sent from it. Between pieces the stream may wait for the
+ * network without holding a thread. A piece's memory is acquired just before a disk thread reads it.
  */
 final class ReadStream extends ServerStream implements DiskQueue.Task {
     private static final int FLUSH_BYTES = 64 << 10;
@@ -23,7 +23,7 @@ final class ReadStream extends ServerStream implements DiskQueue.Task {
     private final long end;
     private final int length;
 
-    /** What follows belongs to whoever runs the stream: one thread at a time. */
+    /** The fields from here on belong to the one thread that currently runs the stream. */
     private long position;
 
     private boolean begun;

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One caller's connection and the streams on it. Frames arrive on the event loop; answers are sent from any thread. */
+/** Serves the streams of one caller's connection. Frames arrive on the event loop, and any thread may send responses. */
 final class ServerConnection implements FrameReceiver {
     private static final Logger LOG = LoggerFactory.getLogger(ServerConnection.class);
     private static final int VERSION = 1;
@@ -54,7 +54,7 @@ final class ServerConnection implements FrameReceiver {
     private final DiskBudget open;
     private final Map<Integer, ServerStream> streams = new ConcurrentHashMap<>();
 
-    /** What follows up to the volatile ones belongs to the event loop. */
+    /** The fields from here to the volatile ones belong to the event loop. */
     private boolean greeted;
 
     private boolean refused;

@@ -23,10 +23,10 @@ abstract sealed class ServerStream permits ReadStream, WriteStream, CallStream {
     final ServerConnection connection;
     final int id;
 
-    /** Whose share of the server it takes; null if it is for no disk in particular. */
+    /** The disk whose share of the server the request uses, or null if it addresses no particular disk. */
     final @Nullable DiskId disk;
 
-    /** What it is for, as the caller says. */
+    /** The work that the request belongs to, as the caller declares it. */
     final Work work;
 
     private final long startedNanos = System.nanoTime();
@@ -42,7 +42,7 @@ abstract sealed class ServerStream permits ReadStream, WriteStream, CallStream {
         this.span = span;
     }
 
-    /** @param trace what the caller said of its span, perhaps nothing */
+    /** @param trace the caller's trace context, which may be empty */
     static Span span(String name, ByteString trace) {
         return trace.isEmpty() ? Span.NONE : Tracing.serve(name, TraceParent.of(trace.asReadOnlyByteBuffer()));
     }

@@ -15,11 +15,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A write: steps arrive on the event loop and are done in order by one of the disk's threads at a time, which holds none while there is
- * nothing to do. The window that was set aside for the stream comes back when it is over and no byte of it is held.
+ * Serves one write. Steps arrive on the event loop and run in order on one disk thread at a time; an idle stream holds no thread.
+ * The stream's reserved window is released when it has ended and holds no more bytes.
  *
- * <p>A write whose bytes come slowly gives its window back early, and from then on takes memory for each piece as it arrives. Otherwise a few
- * hundred slow S3 clients would hold all the windows without using them.
+ * <p>A slow write releases its window early, and then acquires memory for each piece as it arrives. Otherwise a few hundred slow S3
+ * clients would hold all windows without using them.
  */
 final class WriteStream extends ServerStream implements DiskQueue.Task {
     private static final int CREDITS_PER_WINDOW = 4;
@@ -32,10 +32,10 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     /** The event loop's. */
     private long received;
 
-    /** What had been received at the last {@link #checkPace}; negative before the first. The event loop's. */
+    /** The bytes received as of the last {@link #checkPace}, or negative before the first. Used by the event loop. */
     private long receivedAtCheck = -1;
 
-    /** What the caller may send in all. */
+    /** The total number of bytes that the caller may send. */
     private final AtomicLong allowed;
 
     /** Guarded by this, as are the next six. */
@@ -56,12 +56,12 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     /** Whether it has given its window back. */
     private boolean slow;
 
-    /** What follows belongs to whoever runs the steps. */
+    /** The fields from here on belong to the thread that runs the steps. */
     private @Nullable ChunkWriter writer;
 
     private int uncredited;
 
-    /** What is to be done. */
+    /** One step of the write. */
     private sealed interface Step {
         record Open() implements Step {}
 
@@ -77,8 +77,8 @@ final class WriteStream extends ServerStream implements DiskQueue.Task {
     }
 
     /**
-     * @param descriptor what {@code create} wants written
-     * @param reserved of the server's budget for writes; given back at the end
+     * @param descriptor the chunk that {@code create} describes
+     * @param reserved its share of the server's write budget, which is released at the end
      */
     WriteStream(
             ServerConnection connection,

@@ -9,6 +9,6 @@ package io.coffer.metaserver.command;
  * @param last the last entry that it covers
  */
 public record ChangesHash(int counting, long first, long last, long hash) {
-    /** Of a member that doesn't tell, or has applied nothing since its start. */
+    /** The value for a member that sends no hash or has applied nothing since its start. */
     public static final ChangesHash NONE = new ChangesHash(0, 0, 0, 0);
 }

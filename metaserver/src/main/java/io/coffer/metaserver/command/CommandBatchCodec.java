@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Batches to bytes and back; see {@code docs/internals/formats/raft-log-entry.md}. */
+/** Encodes and decodes batches; see {@code docs/internals/formats/raft-log-entry.md}. */
 public final class CommandBatchCodec {
     private CommandBatchCodec() {}
 

@@ -23,15 +23,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers concurrent commands of one group into proposals, stamped with the leader's clock. A proposal costs what dozens of
- * commands in it do, so this is where the group's throughput comes from.
+ * Batches the concurrent commands of one group into proposals, stamped with the leader's clock. A proposal costs as much as dozens
+ * of commands, so batching determines the group's throughput.
  *
- * <p>A command that finds nothing in flight goes out at once, on its caller's thread. While proposals are in flight, commands
- * gather until one returns, or until there are enough of them for a further one: the more are in flight, the more. So a busy group
- * makes few large proposals, and not as many as may be in flight. No order is promised among commands that are submitted
- * concurrently.
+ * <p>If nothing is in flight, a command is proposed at once on its caller's thread. Otherwise commands accumulate until a proposal
+ * returns or they reach a threshold, which grows with the number in flight. So a busy group makes few, large proposals. Concurrent
+ * commands have no guaranteed order.
  *
- * <p>Thread-safe. Replies are completed, and the next proposals made, where {@link Completions} says.
+ * <p>Thread-safe. {@link Completions} determines the threads that complete replies and make the next proposals.
  */
 public final class CommandBatcher implements Closeable {
     private final Proposer proposer;
@@ -82,9 +81,9 @@ public final class CommandBatcher implements Closeable {
     }
 
     /**
-     * What went through, and what is under way.
+     * The batcher's totals and current load.
      *
-     * @param turnedAway commands that were not taken because too many waited
+     * @param turnedAway commands that were refused because too many were waiting
      */
     public record Load(long commands, long proposals, long turnedAway, int waiting, long waitingBytes, int inFlight) {}
 
@@ -247,7 +246,7 @@ public final class CommandBatcher implements Closeable {
         }
     }
 
-    /** What went through so far. */
+    /** Returns the totals and the current load. */
     public Load load() {
         lock.lock();
         try {

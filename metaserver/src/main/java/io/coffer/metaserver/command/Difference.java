@@ -1,4 +1,4 @@
 package io.coffer.metaserver.command;
 
-/** Log entries of which at least one has changed other rows on this member than on its leader. */
+/** A range of log entries of which at least one changed different rows on this member than on its leader. */
 public record Difference(long first, long last) {}

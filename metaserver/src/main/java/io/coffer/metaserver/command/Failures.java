@@ -1,14 +1,14 @@
 package io.coffer.metaserver.command;
 
 /**
- * Which commands of a group's log its rules have failed on, as one member knows it. Members that failed on different commands have different
- * states, so each compares this with what its leader sends.
+ * One member's record of the commands on which the rules have failed. Members that failed on different commands have different
+ * states, so each compares its record with the leader's.
  *
  * @param mark changes with every failure; 0 before the first
  * @param asOf index of the last entry that was applied; -1 if it isn't known
  */
 public record Failures(long mark, long asOf) {
-    /** Of a leader that doesn't tell. */
+    /** The value for a leader that sends no record. */
     public static final Failures UNKNOWN = new Failures(0, -1);
 
     /** The place of a failure that concerns all commands of an entry. */

@@ -10,18 +10,19 @@ public interface Proposer {
     /**
      * Commits a batch and applies it.
      *
-     * @param batch an encoded {@code CommandBatch}, never written again by its owner
-     * @return an outcome per command; fails with {@link io.coffer.common.metadata.MetadataUnavailableException} when nobody knows
-     *     whether the batch is or will be applied. Continuations run on the group's applier: hand over at once.
+     * @param batch an encoded {@code CommandBatch}, which its owner must not modify afterwards
+     * @return an outcome per command; fails with {@link io.coffer.common.metadata.MetadataUnavailableException} if it is unknown
+     *     whether the batch is or will be applied. Continuations run on the group's apply thread and must hand their work over at
+     *     once.
      */
     CompletableFuture<List<Outcome>> propose(ByteBuffer batch);
 
-    /** What the rules have failed on here, for the batches. */
+    /** Returns the commands on which the rules have failed here, for inclusion in batches. */
     default Failures failures() {
         return Failures.UNKNOWN;
     }
 
-    /** What the last entries have changed here, for the batches. */
+    /** Returns the hash of the last entries' changes here, for inclusion in batches. */
     default ChangesHash changes() {
         return ChangesHash.NONE;
     }

@@ -52,8 +52,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This server's member of one group: proposes, and answers reads. Proposals go straight to Ratis' division, without a client and
- * without Ratis' hand-off to a pool: the caller's thread writes them to the log's queue. Thread-safe.
+ * This server's member of one Raft group, which proposes batches and serves reads. Proposals go straight to Ratis' division, without
+ * a client or a hand-off to a pool: the caller's thread puts them into the log's queue. Thread-safe.
  */
 public final class ConsensusGroup implements Proposer {
     private static final Logger LOG = LoggerFactory.getLogger(ConsensusGroup.class);
@@ -72,12 +72,12 @@ public final class ConsensusGroup implements Proposer {
     private final LogWatch logWatch;
     private final ReadBarrier barrier = new ReadBarrier(this::checkLeadership);
 
-    /** Changes of members that were asked for here and haven't ended. Ratis tells of one only when the new members have caught up. */
+    /** Counts the unfinished membership changes requested here. Ratis reports one only after the new members have caught up. */
     private final AtomicInteger changes = new AtomicInteger();
 
     /**
-     * @param kept how many entries of the log stay before the newest checkpoint, whoever needs them
-     * @param copies of it in other directories; they begin to follow its log
+     * @param kept how many log entries are always kept before the newest checkpoint
+     * @param copies the group's copies in other directories, which begin to follow its log
      */
     ConsensusGroup(
             GroupId group,
@@ -128,7 +128,7 @@ public final class ConsensusGroup implements Proposer {
         return machine.failure().or(this::closing);
     }
 
-    /** Ratis closes a division by itself if it can't read its log or begin a new file of it, and tells nobody. */
+    /** Ratis silently closes a division if it cannot read its log or start a new log file. */
     private Optional<Throwable> closing() {
         LifeCycle.State state = division.getInfo().getLifeCycleState();
         return state.isClosingOrClosed() || state == LifeCycle.State.EXCEPTION
@@ -216,7 +216,7 @@ public final class ConsensusGroup implements Proposer {
         return proposal.outcomes();
     }
 
-    /** A member without others has nobody to compare with. */
+    /** The only member of a group has no peer to compare with. */
     @Override
     public Failures failures() {
         return alone ? Failures.UNKNOWN : machine.failures();
@@ -227,7 +227,7 @@ public final class ConsensusGroup implements Proposer {
         return alone ? ChangesHash.NONE : machine.changes();
     }
 
-    /** Either it was applied and has its outcomes already, or nobody here knows what becomes of it. */
+    /** Either the proposal was applied and already has its outcomes, or its fate is unknown here. */
     private void ended(Proposal proposal, RaftClientReply reply, Throwable failure) {
         if (proposal.outcomes().isDone()) {
             return;
@@ -428,7 +428,7 @@ public final class ConsensusGroup implements Proposer {
         }
     }
 
-    /** Of a group that has stopped, possibly just now, the last one applied. */
+    /** For a group that has stopped, possibly just now, this is the last applied entry. */
     private long lastEntry(RaftLog log) {
         try {
             return log.getNextIndex() - 1;

@@ -2,7 +2,7 @@ package io.coffer.metaserver.consensus;
 
 import java.time.Duration;
 
-/** The bounds of this package. */
+/** The limits of the consensus layer. */
 final class ConsensusLimits {
     /** Bytes of one log entry: Ratis refuses more. The largest command, a completion of 10,000 parts, is a third of it. */
     static final int ENTRY_BYTES = 4 << 20;
@@ -80,7 +80,7 @@ final class ConsensusLimits {
     /** Bytes of a part that {@link CheckpointFiles} sends. */
     static final int SENT_BYTES = 1 << 20;
 
-    /** What a received checkpoint must leave free on the disk. */
+    /** The disk space that must remain free after receiving a checkpoint. */
     static final long SPARE_BYTES = 128L << 20;
 
     /** Nothing is kept for members that are behind when less than such a part of the disk is free. */

@@ -39,16 +39,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What Ratis drives for one group: the state in {@code store}, its checkpoints in {@code sm}.
+ * The Ratis state machine of one group, with the state in {@code store} and its checkpoints in {@code sm}.
  *
- * <p>Ratis starts to apply behind the newest checkpoint, while the state may have kept more; entries it has already are skipped.
- * Invariants: the state never goes back; the log starts no later than behind the newest checkpoint; an apply that fails ends
- * the group on this server: neither its batch nor a later one is in the state, and no query is answered any more.
+ * <p>Ratis replays the log from the newest checkpoint, and entries that the state already has are skipped. Invariants: the state
+ * never goes back; the log has every entry after the newest checkpoint; a failed apply stops the group on this server, so neither
+ * that batch nor a later one is in the state, and no more queries are answered.
  *
- * <p>Ratis' thread that applies closes its division when it catches anything; if somebody else is closing it by then, that thread turns
- * in circles for ever, and the close never ends. So nothing is thrown at it, with one exception: see {@link #closesItself}.
+ * <p>Ratis' apply thread closes its division on any exception. If another thread is already closing it, the apply thread spins and
+ * the close never ends. So no exception is thrown to it, except as described at {@link #closesItself}.
  *
- * <p>One thread of Ratis applies. Any thread queries and one takes checkpoints, beside it. {@link #pause} waits for all of them.
+ * <p>One Ratis thread applies. Concurrently, any thread may query and one takes checkpoints. {@link #pause} waits for all of them.
  */
 final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Watcher {
     private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
@@ -88,7 +88,7 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
     /** When the newest checkpoint was announced, or this was made. */
     private volatile long checkpointNanos = System.nanoTime();
 
-    /** A checkpoint on disk that Ratis hasn't been told of. */
+    /** A checkpoint on disk that has not been announced to Ratis. */
     private volatile LogPosition unannounced = LogPosition.NONE;
 
     GroupStateMachine(
@@ -172,12 +172,12 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
         }
     }
 
-    /** What the rules have failed on, as of the last entry applied. */
+    /** Returns the commands on which the rules have failed, as of the last applied entry. */
     Failures failures() {
         return failures;
     }
 
-    /** What the last entries have changed. */
+    /** Returns the hash of the last entries' changes. */
     ChangesHash changes() {
         return changes;
     }
@@ -486,7 +486,7 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
         return space.usableBytes() >= space.totalBytes() / ConsensusLimits.SPARE_PART;
     }
 
-    /** What is kept for the other members while this one leads. */
+    /** Returns the retention of data for the other members while this one leads. */
     Retention retention() {
         return retention;
     }
@@ -501,9 +501,9 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
     }
 
     /**
-     * Called by the applier. The checkpoint is on disk already, and this announces it.
+     * Announces a checkpoint that is already on disk. Called by the apply thread.
      *
-     * @return none: Ratis would purge the log up to it, whoever still needs that
+     * @return no index, because Ratis would purge the log up to it even if a member still needs it
      */
     @Override
     public long takeSnapshot() throws IOException {
@@ -581,8 +581,8 @@ final class GroupStateMachine extends BaseStateMachine implements RatisFiles.Wat
     }
 
     /**
-     * Whether Ratis' thread that applies was told of the failure and closes the division, so that nobody else must: after a received checkpoint
-     * that can't be opened it would otherwise look for ever for entries that its log has no more.
+     * Whether Ratis' apply thread was given the failure and closes the division, in which case no other thread may. Otherwise, after
+     * receiving a checkpoint that cannot be opened, it would search forever for entries that its log no longer has.
      */
     boolean closesItself() {
         return closesItself;

@@ -10,8 +10,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * A batch on its way through the log. It travels inside the process with its entry, so that the outcomes reach the proposer as
- * they are: no reply is encoded, and Ratis' retry cache keeps none.
+ * A batch that is being committed. It accompanies its log entry within the process, so the outcomes reach the proposer as objects:
+ * no reply is encoded or kept in Ratis' retry cache.
  */
 final class Proposal implements Message {
     private final ByteString content;

@@ -42,8 +42,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One Ratis server with this node's members of groups, each in a directory of its own below {@code raft}. Where no group has
- * other peers it opens no port. Thread-safe.
+ * Runs one Ratis server with this node's group members, each in its own directory below {@code raft}. It opens no port if no group
+ * has other peers. Thread-safe.
  */
 public final class RaftNode implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
@@ -375,7 +375,7 @@ public final class RaftNode implements Closeable {
         return RaftGroupId.valueOf(GroupNames.nameOf(cluster, group));
     }
 
-    /** Takes a checkpoint of every group now. For an orderly shutdown and for tests; it happens by itself otherwise. */
+    /** Checkpoints every group now, for an orderly shutdown and for tests. Otherwise checkpoints are automatic. */
     public void checkpointAll() throws IOException, InterruptedException {
         for (ConsensusGroup group : groups.values()) {
             checkpoints.run(() -> {
@@ -408,11 +408,11 @@ public final class RaftNode implements Closeable {
     }
 
     /**
-     * From now on a group that had to stop because the disk was full is opened again when there is room: what it had written is synced then.
-     * After other failures of a disk a sync may succeed and what is in the cache still not be on the disk, so that is left to an operator.
+     * From now on, reopens a group that stopped on a full disk once there is space, and then syncs its earlier writes. Other disk
+     * failures are left to an operator, because a sync may then succeed without the cached data reaching the disk.
      *
-     * @param room whether there is enough for a group to work
-     * @param opened told of every group that was opened again
+     * @param room whether there is enough space for a group to work
+     * @param opened receives every reopened group
      */
     public void reopenStopped(BooleanSupplier room, Consumer<ConsensusGroup> opened) {
         reopening = new Reopening(room, opened);

@@ -6,10 +6,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets many reads share one check that this server may answer. A check covers the reads that were waiting when it began, as what
- * was acknowledged before it began is in the state once it succeeds; reads that arrive while one is under way share the next.
+ * Lets many reads share one check that this server may serve them. A check covers the reads that were waiting when it began, because
+ * its success proves that the state has all writes acknowledged before then. Reads that arrive during a check share the next.
  *
- * <p>Thread-safe. Continuations of the futures run on whichever thread ends the check, and on the caller's when that is at once.
+ * <p>Thread-safe. Continuations run on the thread that completes the check, or on the caller's if it completes at once.
  */
 final class ReadBarrier {
     private final Supplier<CompletableFuture<Void>> check;

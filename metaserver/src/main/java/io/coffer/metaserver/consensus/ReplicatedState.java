@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a group's log drives: the state that all its peers compute alike. {@link #apply} is called by one thread at a time, the
- * rest by any; never after {@link #close}.
+ * The state that all members of a group compute identically from its log. One thread at a time calls {@link #apply}, and any thread
+ * the other methods. None is called after {@link #close}.
  */
 public interface ReplicatedState extends Closeable {
     /** The last entry that {@link #apply} took, in this life or in what an earlier one made durable. */
@@ -37,10 +37,10 @@ public interface ReplicatedState extends Closeable {
     /** The version of the cluster that it has reached. */
     int version();
 
-    /** What its rules have failed on, for the batches that this member proposes. */
+    /** Returns the commands on which the rules have failed, for inclusion in this member's batches. */
     Failures failures();
 
-    /** What the last entries have changed in it, for the batches that this member proposes. */
+    /** Returns the hash of the last entries' changes, for inclusion in this member's batches. */
     default ChangesHash changes() {
         return ChangesHash.NONE;
     }

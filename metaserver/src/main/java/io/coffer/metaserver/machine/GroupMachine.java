@@ -40,8 +40,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicated state of one group: what its log drives. Equal logs make equal states, however often a replica was restarted
- * in between. One thread applies; any number query, flush and take checkpoints beside it. Nobody uses it after {@link #close}.
+ * Applies a group's log to its replicated state. Equal logs produce equal states, regardless of restarts. One thread applies, while
+ * any number query, flush and take checkpoints. It must not be used after {@link #close}.
  */
 public final class GroupMachine implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMachine.class);
@@ -67,7 +67,7 @@ public final class GroupMachine implements AutoCloseable {
     /** The same for any thread. */
     private volatile Failures failures;
 
-    /** What each of the last entries has changed: the applier's. */
+    /** The hashes of the last entries' changes. Used by the apply thread. */
     private final RunningHash hash;
 
     private volatile ChangesHash changes = ChangesHash.NONE;
@@ -111,7 +111,7 @@ public final class GroupMachine implements AutoCloseable {
         }
     }
 
-    /** The same where nobody hears the nodes. */
+    /** Opens a group without tracking the nodes' heartbeats. */
     public static GroupMachine open(GroupId group, String directory, StoreResources resources, MapListener map) {
         return open(group, directory, resources, map, NodeVersions.NONE);
     }
@@ -193,8 +193,8 @@ public final class GroupMachine implements AutoCloseable {
     }
 
     /**
-     * Stops a member whose rules failed on other commands than the leader's did: another release may have rules that fail elsewhere. What the leader
-     * says is compared once it covers the last failure here.
+     * Stops a member whose rules failed on different commands than the leader's, as those of another release may. The leader's
+     * record is compared once it covers the last failure here.
      */
     private void requireSameFailures(Failures leader) {
         if (leader.asOf() >= failedAt && leader.mark() != failureMark) {
@@ -208,12 +208,12 @@ public final class GroupMachine implements AutoCloseable {
         return store.version();
     }
 
-    /** What the rules have failed on, for the leader to tell the others. Any thread asks. */
+    /** Returns the commands on which the rules have failed, which a leader sends to its followers. Any thread may call it. */
     public Failures failures() {
         return failures;
     }
 
-    /** What the last entries have changed here, for the leader to tell the others. Any thread asks. */
+    /** Returns the hash of the last entries' changes, which a leader sends to its followers. Any thread may call it. */
     public ChangesHash changes() {
         return changes;
     }

@@ -6,10 +6,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hashes of what the last entries of a group's log have changed on this member, by which members find out that their states have come to differ.
+ * Hashes the changes of the last log entries on this member, so that members can detect diverging states.
  *
- * <p>Each entry adds a number to a sum, and what is compared is by how much the sum has grown over a run of entries. So it doesn't matter when a member
- * began to count: after a start, a received checkpoint or a skipped entry it compares runs that lie behind that, and nothing has to be stored.
+ * <p>Each entry adds a number to a sum, and members compare the sum's growth over a range of entries. So the starting point does not
+ * matter and nothing is stored: after a restart, a received checkpoint or a skipped entry, a member compares only later ranges.
  *
  * <p>Not thread-safe.
  */
@@ -73,7 +73,7 @@ final class RunningHash {
         put(entry);
     }
 
-    /** Of the last entries, for the other members. */
+    /** Returns the hash of the last entries, for the other members. */
     ChangesHash latest() {
         long before = Math.max(begin, last - COVERED);
         while (!isKnown(before)) {

@@ -27,7 +27,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Answers from a bucket group. Stateless. */
+/** Answers the queries of a bucket group. Stateless. */
 public final class BucketGroupQueries implements GroupQueries {
     private final long steppedOver;
 

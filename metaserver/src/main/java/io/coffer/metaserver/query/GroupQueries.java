@@ -7,7 +7,7 @@ import io.coffer.metaserver.store.GroupStore;
 import io.coffer.metaserver.store.Transaction;
 import java.util.Optional;
 
-/** Answers from a group's rows. Thread-safe. */
+/** Answers queries from a group's rows. Thread-safe. */
 public interface GroupQueries {
     /** Answers from everything committed before the call, and maybe from what is committed meanwhile; all of one moment. */
     Reply answer(GroupStore store, Query<?> query) throws RefusedException;

@@ -26,7 +26,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One caller's stream of commands and queries. Each call runs on a virtual thread of its own, and answers leave as they come. */
+/**
+ * Serves one caller's stream of commands and queries. Each call runs on its own virtual thread, and responses are sent as they
+ * complete.
+ */
 final class ExchangeSession implements StreamObserver<Calls> {
     private final MetadataRpc rpc;
     private final MetadataCalls calls;

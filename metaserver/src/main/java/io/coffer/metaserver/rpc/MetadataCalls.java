@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out calls, whichever way they came, within bounds on what is under way. A call counts with the memory of its request and of its
- * answer, which is estimated until it is there. Thread-safe.
+ * Executes calls from any transport within limits on concurrency and memory. A call is charged for its request and its response,
+ * whose size is estimated until it is known. Thread-safe.
  */
 final class MetadataCalls {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataCalls.class);

@@ -40,7 +40,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The metadata groups of this process for the network. Reads are answered by leaders alone, so that callers learn who leads. */
+/** Serves this process's metadata groups over the network. Only leaders answer reads, so that callers learn the leader. */
 public final class MetadataRpc extends MetadataGrpc.MetadataImplBase implements Closeable {
     private final MetadataClient local;
     private final Function<GroupId, Optional<ConsensusGroup>> groups;

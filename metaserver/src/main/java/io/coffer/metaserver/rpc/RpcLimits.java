@@ -2,9 +2,9 @@ package io.coffer.metaserver.rpc;
 
 import java.time.Duration;
 
-/** The bounds of this package. */
+/** The limits of the metaserver's network services. */
 final class RpcLimits {
-    /** Calls that are being worked on, whoever asked: more are turned away. */
+    /** The most concurrent calls from all callers together. More are refused. */
     static final int CALLS = 16_384;
 
     /** Bytes of their requests and answers. */
@@ -16,7 +16,10 @@ final class RpcLimits {
     /** Processes that watch the cluster map here. */
     static final int WATCHES = 10_000;
 
-    /** Changes of the map that are kept for watchers: minutes of a busy cluster's. Who is further behind gets the whole map. */
+    /**
+     * The number of map changes kept for watchers, enough for minutes in a busy cluster. A watcher that is further behind gets the
+     * whole map.
+     */
     static final int KEPT_CHANGES = 4096;
 
     /** Bytes of the same. */
@@ -40,7 +43,7 @@ final class RpcLimits {
     /** How long one metaserver waits for another. */
     static final Duration PEER_CALL = Duration.ofSeconds(3);
 
-    /** The same for a change of members, which includes that the new one catches up; afterwards it goes on by itself. */
+    /** The same for a membership change, including the new member's catch-up. After this time the change continues in the background. */
     static final Duration MEMBERS_CHANGE = Duration.ofSeconds(60);
 
     private RpcLimits() {}

@@ -24,7 +24,7 @@ import io.coffer.metaserver.state.standin.StandInRules;
 import io.coffer.metaserver.state.upload.UploadRules;
 import io.coffer.metaserver.store.Transaction;
 
-/** The rules of a bucket group. */
+/** Dispatches the commands of a bucket group to their rules. */
 public final class BucketGroupRules implements GroupRules {
     private final PartitionRules partitions;
     private final ObjectRules objects;

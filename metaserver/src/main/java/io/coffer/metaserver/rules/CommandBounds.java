@@ -9,11 +9,12 @@ import io.coffer.common.metadata.bucket.ObjectLock;
 import io.coffer.common.metadata.object.ObjectCommand;
 
 /**
- * Bounds of numbers that the rules compute with. The leader refuses what is outside before it reaches the log. The rules themselves can't begin to
- * refuse what earlier releases applied, as members of different releases, and old logs, would then lead to different states.
+ * Bounds the numbers that the rules compute with. The leader refuses a command outside the bounds before it reaches the log. The
+ * rules themselves cannot start to refuse commands that earlier releases applied, because mixed releases and old logs would then
+ * produce different states.
  */
 public final class CommandBounds {
-    /** Of S3. */
+    /** S3's limit. */
     private static final int MAX_RETENTION_DAYS = 36_500;
 
     private static final int MAX_RETENTION_YEARS = 100;

@@ -8,8 +8,8 @@ import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.store.Transaction;
 
 /**
- * The rules of a group: what a command does to its rows. Total, and a function of its arguments and the rows alone: no clock,
- * no chance, no thread, no I/O but the rows. Stateless, and so thread-safe.
+ * Defines how a command changes a group's rows. The rules are a total function of their arguments and the rows: they use no clock,
+ * randomness, threads or other I/O. Stateless, and therefore thread-safe.
  */
 public interface GroupRules {
     /**

@@ -1,10 +1,10 @@
 package io.coffer.metaserver.rules;
 
 /**
- * The time by which retentions end. Clocks of hosts can be set, and a retention must not end because one was: this clock goes on as far as
- * the leader's monotonic clock says that time has passed, and never ahead of the time of day. What passes while no leader watches (the
- * group is off, or changes its leader) isn't counted at once; the clock makes up for it slowly, by a fiftieth of the time that is watched, a week
- * in a year. So it may be late, which retains longer, and isn't early.
+ * The clock by which retention periods end. Setting a host's clock must not end a retention, so this clock advances by the leader's
+ * monotonic time and never passes the time of day. Time without a leader, such as downtime or an election, is not counted at once:
+ * the clock catches up by a fiftieth of the observed time, or a week in a year. So it may be late, which retains longer, but is
+ * never early.
  */
 public final class LockClock {
     private static final long CATCH_UP_PART = 50;

@@ -12,8 +12,8 @@ import io.coffer.metaserver.store.Transaction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was answered to recent requests, so that a repeated one is answered the same and applied once. Request ids sort by
- * birth: those older than the window are refused, and so their rows can go, a range at a time.
+ * Stores the replies to recent requests, so that a retried request is applied once and gets the same reply. Request ids sort by
+ * creation time. Ids older than the window are refused, so their rows can be deleted in ranges.
  */
 public final class RequestWindow {
     private static final long WINDOW_MILLIS = StateLimits.REQUEST_WINDOW.toMillis();

@@ -22,7 +22,7 @@ import io.coffer.metaserver.state.cluster.VolumeRules;
 import io.coffer.metaserver.state.identity.IdentityRules;
 import io.coffer.metaserver.store.Transaction;
 
-/** The rules of the system group. */
+/** Dispatches the commands of the system group to their rules. */
 public final class SystemGroupRules implements GroupRules {
     @Override
     public Reply apply(Transaction tx, Stamp stamp, RequestId request, Command<?> command) throws RefusedException {

@@ -1,6 +1,6 @@
 package io.coffer.metaserver.state;
 
-/** Stored values contradict one another: a bug of ours, or damage. The group must stop rather than make it worse. */
+/** Signals that stored values contradict one another, through a bug or damage. The group must stop to avoid further harm. */
 public final class InvariantViolation extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -3,7 +3,7 @@ package io.coffer.metaserver.state;
 import io.coffer.common.id.ExtentId;
 import java.time.Duration;
 
-/** The bounds of the rules and of what is stored. All replicas must agree on them: a change needs a new cluster version. */
+/** The limits of the rules and the stored state. All replicas must agree on them, so a change needs a new cluster version. */
 public final class StateLimits {
     /** How long a request id is remembered: far above a gateway's deadline, so that no repeat is applied twice. */
     public static final Duration REQUEST_WINDOW = Duration.ofMinutes(10);
@@ -72,9 +72,9 @@ public final class StateLimits {
     public static final int MAX_RELEASED = 1000;
 
     /**
-     * How much earlier than its last report the extents were born that a disk that starts again may have lost, if it is an image that was
-     * taken after that report: above what an extent takes from its birth to its commit, but for the slowest of clients. What one of those
-     * wrote is missed here only if the image is from the seconds between, and a read finds it.
+     * A restarted disk may be an image taken after its last report, and may then lack extents created up to this long before that
+     * report. The margin exceeds the time from an extent's creation to its commit for all but the slowest clients. Their extents are
+     * missed here only if the image dates from the seconds in between, and a read then finds the gap.
      */
     public static final Duration DISK_REPORT_MARGIN = Duration.ofHours(1);
 

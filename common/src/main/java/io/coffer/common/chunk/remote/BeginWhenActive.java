@@ -3,7 +3,7 @@ package io.coffer.common.chunk.remote;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
-/** Begins a connection that has no handshake to wait for. */
+/** Starts a connection that needs no handshake as soon as it is active. */
 final class BeginWhenActive extends ChannelInboundHandlerAdapter {
     private final PeerConnection connection;
     private final ChunkClient client;

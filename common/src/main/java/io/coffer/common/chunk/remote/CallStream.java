@@ -7,7 +7,7 @@ import io.coffer.common.chunk.wire.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
-/** A question that gets one answer. */
+/** A request with a single response. */
 final class CallStream<T> extends ClientStream {
     private final Answer<T> answer;
     private final CompletableFuture<T> outcome = new CompletableFuture<>();

@@ -9,11 +9,11 @@ import io.coffer.common.trace.Tracing;
 import io.coffer.common.trace.Work;
 
 /**
- * What goes along with a request to a dataserver.
+ * The context that accompanies a request to a dataserver.
  *
- * @param request whose it is, for the log there
- * @param trace the span, for spans there; empty if the request isn't traced
- * @param span of the call here; whoever made this ends it
+ * @param request the id of the originating request, for the dataserver's log
+ * @param trace the parent of the dataserver's spans; empty if the request is not traced
+ * @param span the span of this call, which the tag's creator ends
  */
 record CallTag(String request, ByteString trace, Span span) {
     static CallTag of(String call, DataserverAddress peer, ChunkAddress chunk, long bytes) {

@@ -13,7 +13,7 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What all connections of a process have in common. */
+/** Holds the state that all chunk connections of a process share. */
 final class ChunkClient implements AutoCloseable {
     private static final long QUIET_MILLIS = 0;
     private static final long CLOSE_MILLIS = 2000;
@@ -24,7 +24,7 @@ final class ChunkClient implements AutoCloseable {
     private final ChunkClientOptions options;
     private final EventLoopGroup eventLoops;
 
-    /** Of all peers; what is connected while they are closed is closed too. */
+    /** The channels to all dataservers. One that connects during the shutdown is closed too. */
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
     /** @param tls null for none */

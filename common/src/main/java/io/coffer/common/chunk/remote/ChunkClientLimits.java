@@ -2,7 +2,7 @@ package io.coffer.common.chunk.remote;
 
 import java.time.Duration;
 
-/** The bounds of the client. */
+/** The limits of the chunk client. */
 final class ChunkClientLimits {
     /** Requests that carry more go over the connections for bulk, so that short ones needn't queue behind them. */
     static final long MAX_SMALL_BYTES = 64 << 10;

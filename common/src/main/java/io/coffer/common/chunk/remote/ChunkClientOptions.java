@@ -3,15 +3,15 @@ package io.coffer.common.chunk.remote;
 import java.time.Duration;
 
 /**
- * How chunks of other nodes are reached.
+ * Configures the connections to other nodes' chunk stores.
  *
- * @param readTimeout of a read, and of other short questions
- * @param writeTimeout how long a writer waits for the peer to take more
- * @param commitTimeout from a commit to its answer; deletes and fences, which wait for syncs too, get as much
- * @param bulkConnections per node, beside one for short requests
+ * @param readTimeout for a read and other short requests
+ * @param writeTimeout how long a writer waits for the peer to accept more bytes
+ * @param commitTimeout for a commit, and for deletes and fences, which also wait for syncs
+ * @param bulkConnections per node, besides one for short requests
  * @param eventLoops threads that read and write sockets
- * @param readsFiles whether chunks of a dataserver on this host are read out of its files, where this process may. They can still be read for a
- *     while after they were deleted, which only suits who asked the metadata just now
+ * @param readsFiles whether chunks on this host are read directly from the dataserver's files, where permitted. They then stay
+ *     readable for a while after their deletion, which suits only callers with fresh metadata
  */
 public record ChunkClientOptions(
         Duration readTimeout,

@@ -7,7 +7,7 @@ import io.coffer.common.chunk.wire.ProtocolException;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 
-/** One request on a connection. What it is told comes on the connection's event loop. */
+/** One request on a connection. Its callbacks run on the connection's event loop. */
 abstract class ClientStream {
     private volatile long deadlineNanos = Long.MAX_VALUE;
     private int id;
@@ -21,7 +21,7 @@ abstract class ClientStream {
         return id;
     }
 
-    /** When the connection fails it by itself; a value of {@link System#nanoTime}. */
+    /** Sets the {@link System#nanoTime} at which the connection times the request out. */
     final void deadline(long nanos) {
         deadlineNanos = nanos == Long.MAX_VALUE ? nanos - 1 : nanos;
     }

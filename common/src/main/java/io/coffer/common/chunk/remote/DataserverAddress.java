@@ -2,7 +2,7 @@ package io.coffer.common.chunk.remote;
 
 import io.coffer.common.id.NodeId;
 
-/** A dataserver and where it is. */
+/** A dataserver's node id and network address. */
 record DataserverAddress(NodeId node, String host, int port) {
     private static final int MAX_PORT = 65_535;
 

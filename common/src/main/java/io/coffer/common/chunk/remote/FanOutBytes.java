@@ -8,8 +8,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes that are appended to several chunks. A connection needs a copy that outlives the caller's buffer; here all connections share one, which is
- * freed when the last of them has sent it. Used by one thread.
+ * Holds bytes that are appended to several chunks. Connections need a copy that outlives the caller's buffer; they share this one,
+ * which is freed when the last has sent it. Used by one thread.
  */
 public final class FanOutBytes implements AutoCloseable {
     private final ByteBuffer bytes;

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads of chunks that are on this host, out of the dataserver's own files, as far as the page cache has them: it tells where a chunk is, and
- * reads the disk. So a disk that hangs holds up the dataserver's threads, which are made for that, and none here. Every block is verified, and afterwards the
- * file's guard: what is returned is what the dataserver would have sent. Thread-safe, bounded.
+ * Reads chunks on this host directly from the dataserver's files, as far as they are in the page cache. The dataserver locates the
+ * chunks and does all disk reads, so a hanging disk blocks only its dedicated threads and none here. Every block is verified, and
+ * then the file's guard, so the result equals the dataserver's own answer. Thread-safe and bounded.
  */
 final class LocalReads implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalReads.class);
@@ -28,7 +28,7 @@ final class LocalReads implements AutoCloseable {
     private final OpenFiles files = new OpenFiles(ChunkClientLimits.MAX_LOCAL_FILES, ChunkClientLimits.IDLE_LOCAL_FILE);
     private final LongAdder bytes = new LongAdder();
 
-    /** Where chunks were when they were last read, the one that was read longest ago first; guarded by itself. */
+    /** The last known locations of chunks, least recently read first. Guarded by itself. */
     private final Map<ChunkAddress, LocatedChunk> places = new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<ChunkAddress, LocatedChunk> eldest) {
@@ -205,7 +205,7 @@ final class LocalReads implements AutoCloseable {
         }
     }
 
-    /** Closes files that weren't read for a while, so that nobody who takes a disk away has to wait for readers. Call it every second. */
+    /** Closes idle files, so that unmounting a disk does not wait for readers. Call it every second. */
     void tick() {
         files.closeIdle();
     }

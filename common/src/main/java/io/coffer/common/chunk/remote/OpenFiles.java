@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Files that were read lately, a bounded number of them. A reader whose file is closed meanwhile hears so and asks again. Thread-safe. */
+/** Keeps a bounded number of recently read files open. A reader whose file is closed meanwhile gets an error and retries. Thread-safe. */
 final class OpenFiles implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OpenFiles.class);
 

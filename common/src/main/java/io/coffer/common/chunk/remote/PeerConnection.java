@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection to a dataserver and the streams on it. Callers open streams and send from any thread; what arrives is told on the event
- * loop. When the connection ends, by whatever cause, every stream on it fails.
+ * Multiplexes streams over one connection to a dataserver. Any thread may open streams and send, and responses are delivered on the
+ * event loop. When the connection ends for any reason, all its streams fail.
  */
 final class PeerConnection implements FrameReceiver {
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
@@ -45,7 +45,7 @@ final class PeerConnection implements FrameReceiver {
     private final AtomicInteger lastId = new AtomicInteger();
     private final Semaphore outbound = new Semaphore(ChunkClientLimits.MAX_OUTBOUND_BYTES, true);
 
-    /** What follows up to the volatile ones belongs to the event loop. */
+    /** The fields from here to the volatile ones belong to the event loop. */
     private @Nullable ClientStream receiving;
 
     private SilenceDetector hearing = new SilenceDetector(System.nanoTime());
@@ -58,7 +58,7 @@ final class PeerConnection implements FrameReceiver {
     private volatile @Nullable String closed;
     private volatile boolean silent;
 
-    /** @param peer who should be at the other end */
+    /** @param peer the node that is expected at the other end */
     PeerConnection(Channel channel, NodeId peer) {
         this.channel = channel;
         this.peer = peer;

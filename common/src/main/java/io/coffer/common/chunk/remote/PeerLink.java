@@ -28,10 +28,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one connection to a peer, made when it is first wanted. Thread-safe.
+ * Maintains one connection to a dataserver, which is opened on first use. Thread-safe.
  *
- * <p>While the peer isn't known to be unreachable, callers wait for the connection. After a failure they don't: all are refused at once until an
- * attempt succeeds. Those go on by themselves, so that whoever was cut off is back before anybody asks.
+ * <p>Callers wait for the connection unless the dataserver is known to be unreachable. After a failure they are refused at once
+ * until an attempt succeeds. Attempts continue in the background, so the link recovers before the next request.
  */
 final class PeerLink {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);

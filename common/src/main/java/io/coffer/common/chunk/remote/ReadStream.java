@@ -12,8 +12,8 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A read: the event loop copies what arrives into the caller's buffer, the one copy there is; the caller verifies it there. Once the
- * caller gave up, its buffer is touched no more.
+ * Receives one read. The event loop copies the bytes once, into the caller's buffer, where the caller verifies them. After the
+ * caller gives up, its buffer is no longer touched.
  */
 final class ReadStream extends ClientStream {
     private final long offset;

@@ -35,7 +35,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The chunks of another node. Calls block their (virtual) thread, no longer than their timeout. Thread-safe. */
+/** Accesses the chunks of another node. Calls block their virtual thread for at most their timeout. Thread-safe. */
 final class RemoteChunkStore implements ChunkStore, AutoCloseable {
     private final ChunkClient client;
     private final DataserverAddress peer;
@@ -352,7 +352,7 @@ final class RemoteChunkStore implements ChunkStore, AutoCloseable {
                 client.options().readTimeout());
     }
 
-    /** What is under way fails. */
+    /** Fails the running requests. */
     @Override
     public void close() {
         ticking.cancel(false);

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The chunk stores of the cluster map's dataservers, wherever they are: this process's own by direct call, the others over connections that
- * are made when first needed and follow the nodes' addresses. Thread-safe.
+ * Provides the chunk stores of all dataservers on the cluster map. This process's own store is called directly. The others use
+ * connections that are opened on demand and follow address changes. Thread-safe.
  */
 public final class RemoteChunkStores implements ChunkStores, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteChunkStores.class);
@@ -34,11 +34,11 @@ public final class RemoteChunkStores implements ChunkStores, AutoCloseable {
     private boolean closed;
 
     /**
-     * Who calls.
+     * Identifies the calling process.
      *
      * @param node this process
-     * @param local its own chunks, or null if it has none
-     * @param tls null for none
+     * @param local its own chunk store, or null if it has none
+     * @param tls null without TLS
      */
     public record Caller(
             ClusterId cluster,
@@ -110,7 +110,7 @@ public final class RemoteChunkStores implements ChunkStores, AutoCloseable {
         }
     }
 
-    /** What is under way fails. */
+    /** Fails the running requests. */
     @Override
     public void close() {
         synchronized (stores) {

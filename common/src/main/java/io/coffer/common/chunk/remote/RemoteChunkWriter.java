@@ -19,8 +19,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a chunk of another node. Bytes leave as they come, as far as the peer's credit reaches; what is short waits for the commit, so
- * that a small chunk is one packet.
+ * Writes a chunk to another node. Bytes are sent as they arrive, within the peer's flow-control credit. A small chunk is held until
+ * the commit, so that it takes one packet.
  */
 final class RemoteChunkWriter extends ClientStream implements ChunkWriter {
     private final PeerConnection connection;

@@ -1,8 +1,8 @@
 package io.coffer.common.chunk.remote;
 
 /**
- * Whether a peer is silent, for somebody who looks at every tick: not when it was this process that was away, stopped or starved, because then
- * what the peer said waits to be read. For one thread.
+ * Detects a silent peer when polled at every tick. Time in which this process was paused or starved does not count, because the
+ * peer's messages may then be waiting to be read. Used by one thread.
  */
 final class SilenceDetector {
     private long heardNanos;

@@ -20,7 +20,7 @@ import io.coffer.proto.rpc.ChunkMessages;
 import io.coffer.proto.rpc.ChunkMessages.ChunkErrorCode;
 import java.util.List;
 
-/** What frames carry, to messages and back. What decodes throws IllegalArgumentException when the message makes no sense. */
+/** Converts between frame contents and messages. Decoding an invalid message throws IllegalArgumentException. */
 public final class ChunkCodec {
     private static final int MAX_GUARD_BYTES = 4096;
 

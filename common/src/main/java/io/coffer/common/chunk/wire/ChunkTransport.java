@@ -25,7 +25,7 @@ public record ChunkTransport(Class<? extends Channel> client, Class<? extends Se
             ? new ChunkTransport(EpollSocketChannel.class, EpollServerSocketChannel.class)
             : new ChunkTransport(NioSocketChannel.class, NioServerSocketChannel.class);
 
-    /** Of bodies and frames; direct, shared by all connections of a process. */
+    /** The allocator of direct buffers for bodies and frames, shared by all connections of a process. */
     public static final PooledByteBufAllocator ALLOCATOR = PooledByteBufAllocator.DEFAULT;
 
     public EventLoopGroup eventLoops(int threads, ThreadFactory factory) {

@@ -2,7 +2,7 @@ package io.coffer.common.chunk.wire;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a frame is. See docs/internals/chunk-transport.md: codes are for ever. */
+/** The types of frames. Their codes never change: see docs/internals/chunk-transport.md. */
 public enum FrameType {
     HELLO(1, Sender.CLIENT, Bounds.SMALL_HEAD, 0),
     WELCOME(2, Sender.SERVER, Bounds.SMALL_HEAD, 0),

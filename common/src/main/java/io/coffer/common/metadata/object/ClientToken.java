@@ -3,7 +3,7 @@ package io.coffer.common.metadata.object;
 import java.nio.ByteBuffer;
 
 /**
- * A client's name for a request that it may repeat. Both are hashes, so that they are short whatever the client says.
+ * Identifies a request that a client may repeat. Both parts are hashes, so their length does not depend on the client's input.
  *
  * @param high of the name of bucket, account and token
  * @param low of the same

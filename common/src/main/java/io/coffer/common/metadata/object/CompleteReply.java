@@ -6,7 +6,7 @@ import io.coffer.proto.metadata.ReplyMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version that was made by completing an upload, by appending or by composing.
+ * The version that a completed upload, an append or a compose has created.
  *
  * @param checksum of the whole; null when the upload has none
  */

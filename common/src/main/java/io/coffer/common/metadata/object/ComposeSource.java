@@ -3,7 +3,7 @@ package io.coffer.common.metadata.object;
 import io.coffer.proto.metadata.CommandMessages;
 
 /**
- * An object that another is composed of.
+ * One source object of a compose.
  *
  * @param etag that it must have, without quotes; empty for any
  */

@@ -5,7 +5,7 @@ import io.coffer.common.metadata.encryption.Seal;
 import io.coffer.proto.metadata.ValueMessages;
 import java.nio.ByteBuffer;
 
-/** A run of an object's bytes, in order. */
+/** A contiguous run of an object's bytes. */
 public sealed interface DataRun {
     /** Bytes in the run. */
     long length();

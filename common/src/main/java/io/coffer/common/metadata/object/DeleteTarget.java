@@ -5,7 +5,7 @@ import io.coffer.proto.metadata.CommandMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to delete.
+ * Names the object or version to delete.
  *
  * @param condition only {@code ifMatch} counts
  * @param ifMatchSize -1 for no condition on the size

@@ -5,7 +5,7 @@ import io.coffer.common.metadata.Reply;
 import io.coffer.proto.metadata.ReplyMessages;
 import java.util.List;
 
-/** The outcomes of many deletes, in the order of their targets. */
+/** The outcomes of a batch delete, in the order of its targets. */
 public record DeletesReply(List<DeleteReply> replies) implements Reply {
     public DeletesReply {
         replies = List.copyOf(replies);

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A run of bytes inside an extent.
  *
- * @param owner the bucket group that keeps the extent's reference count: the one that first committed it
- * @param extentLength bytes of the whole extent
- * @param offset of the first byte inside the extent
- * @param length bytes, at least 1
- * @param seal of the extent; an encrypted one is longer than the bytes in it, whose tags follow them
- * @param standsInFor null unless the extent is a stand-in: then the kind of volume that it is to be coded into
- * @param plainLength 0 unless the extent is compressed: then its bytes when they are inflated, in which {@code offset} and {@code length} count
+ * @param owner the bucket group that first committed the extent and keeps its reference count
+ * @param extentLength the length of the whole extent
+ * @param offset the position of the first byte in the extent
+ * @param length the number of bytes, at least 1
+ * @param seal the extent's seal; an encrypted extent is longer than its data, because tags follow them
+ * @param standsInFor for a temporarily replicated extent, the kind of volume to encode it into; otherwise null
+ * @param plainLength for a compressed extent, its uncompressed length, to which {@code offset} and {@code length} refer; otherwise 0
  */
 public record ExtentSlice(
         ExtentId extent,
@@ -42,7 +42,7 @@ public record ExtentSlice(
         }
     }
 
-    /** Bytes of an extent that is neither a stand-in nor compressed. */
+    /** Creates a slice of an extent that is neither temporarily replicated nor compressed. */
     public ExtentSlice(
             ExtentId extent, VolumeId volume, GroupId owner, long extentLength, long offset, long length, Seal seal) {
         this(extent, volume, owner, extentLength, offset, length, seal, null, 0);
@@ -62,7 +62,7 @@ public record ExtentSlice(
         return new ExtentSlice(extent, volume, owner, extentLength, offset, length, seal, kind, plainLength);
     }
 
-    /** The same bytes in the coded extent that has replaced this stand-in. */
+    /** Returns the same bytes in the coded extent that has replaced this temporarily replicated one. */
     public ExtentSlice codedAs(ExtentId coded, VolumeId codedVolume) {
         return new ExtentSlice(coded, codedVolume, owner, extentLength, offset, length, seal, null, plainLength);
     }

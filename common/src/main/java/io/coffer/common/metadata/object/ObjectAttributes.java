@@ -11,15 +11,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client says about an object beside its bytes.
+ * The metadata that a client stores with an object.
  *
  * @param headers the stored content headers by lower-case name: {@code content-type}, {@code cache-control},
  *     {@code content-disposition}, {@code content-encoding}, {@code content-language}, {@code expires},
  *     {@code x-amz-website-redirect-location}, {@code x-amz-storage-class}, {@code x-rgw-object-type}
  * @param userMetadata by lower-case name without the {@code x-amz-meta-} prefix
  * @param tags by key
- * @param lock what the client asks for; of a stored version, what it has
- * @param acl null where only the owner has anything, which is everything
+ * @param lock the requested lock, or the effective one of a stored version
+ * @param acl null if the owner has full control and there are no other grants
  * @param encryption null for none
  */
 public record ObjectAttributes(
@@ -37,12 +37,12 @@ public record ObjectAttributes(
         tags = Map.copyOf(tags);
     }
 
-    /** Of a version without tags, lock and access control list. */
+    /** Creates attributes without tags, lock and ACL. */
     public ObjectAttributes(Map<String, String> headers, Map<String, String> userMetadata) {
         this(headers, userMetadata, Map.of(), VersionLock.NONE, null, null);
     }
 
-    /** Of a version that isn't encrypted. */
+    /** Creates the attributes of an unencrypted version. */
     public ObjectAttributes(
             Map<String, String> headers,
             Map<String, String> userMetadata,

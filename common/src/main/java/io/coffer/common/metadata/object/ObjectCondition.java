@@ -4,7 +4,7 @@ import io.coffer.proto.metadata.CommandMessages;
 import java.util.List;
 
 /**
- * What a rename asks of its source or of its target.
+ * A rename's precondition on its source or target.
  *
  * @param ifMatch ETags without quotes ({@code *} for any), of which the object must have one; empty for no condition
  * @param ifNoneMatch ETags without quotes ({@code *} for any), none of which the object may have

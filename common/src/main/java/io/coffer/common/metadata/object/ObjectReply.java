@@ -6,14 +6,14 @@ import io.coffer.proto.metadata.ReplyMessages;
 import java.util.List;
 
 /**
- * A version with runs.
+ * A version together with runs of its bytes.
  *
  * @param offset of the first run's first byte inside the object
  * @param length bytes the window resolves to after cutting at the object's end; the runs may cover less of it (see
  *     {@link ObjectQuery#MAX_WINDOW}), in which case ReadRuns goes on
  * @param runs in order; empty for an empty window and for a delete marker
- * @param part the number with which the part that was asked for was uploaded; 0 where no part was, and from servers of earlier releases, which
- *     take the number that they are asked for as that one
+ * @param part the number with which the part that was asked for was uploaded; 0 where no part was, and from servers of earlier
+ *     releases, which take the number that they are asked for as that one
  */
 public record ObjectReply(ObjectVersion version, long offset, long length, List<DataRun> runs, int part)
         implements Reply {

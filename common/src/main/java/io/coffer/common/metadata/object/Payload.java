@@ -11,7 +11,7 @@ import io.coffer.proto.metadata.ValueMessages;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Where an object's or part's bytes come from when it is committed. */
+/** The content of an object or part in the command that commits it. */
 public sealed interface Payload {
     /**
      * The bytes themselves; small.

@@ -6,7 +6,7 @@ import io.coffer.proto.metadata.ReplyMessages;
 import java.nio.ByteBuffer;
 
 /**
- * What a step of a purge did.
+ * The result of one step of a purge.
  *
  * @param versions deleted, delete markers included
  * @param kept locked ones

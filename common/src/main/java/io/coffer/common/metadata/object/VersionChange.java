@@ -5,7 +5,7 @@ import io.coffer.common.metadata.bucket.RetentionMode;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What can be changed of a version without making another one. */
+/** A change to a version that creates no new version. */
 public sealed interface VersionChange {
     /** @param tags all of them */
     record Tags(Map<String, String> tags) implements VersionChange {
@@ -15,8 +15,8 @@ public sealed interface VersionChange {
     }
 
     /**
-     * Sets the retention, or with a null mode takes it back. What lasts may only be prolonged; other changes of governance are for
-     * those who bypass it, of compliance for nobody.
+     * Sets the retention, or removes it with a null mode. An active retention may only be extended, except that governance mode can
+     * be bypassed; compliance mode cannot.
      *
      * @param untilMillis since 1970; 0 with a null mode
      */

@@ -6,13 +6,13 @@ import io.coffer.proto.metadata.ValueMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What keeps a version from being deleted.
+ * The retention and legal hold that protect a version from deletion.
  *
- * @param mode null when nothing is to be retained
- * @param untilMillis since 1970; 0 when nothing is to be retained
+ * @param mode null without retention
+ * @param untilMillis since 1970; 0 without retention
  * @param hold a legal hold, which has no end
- * @param released whether there isn't one because somebody said so; Amazon tells that from never having had one
- * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/object-lock.html">Object Lock</a>
+ * @param released whether the hold was explicitly turned off, which Amazon distinguishes from never having been set @see <a
+ *     href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/object-lock.html">Object Lock</a>
  */
 public record VersionLock(@Nullable RetentionMode mode, long untilMillis, boolean hold, boolean released) {
     public static final VersionLock NONE = new VersionLock(null, 0, false);

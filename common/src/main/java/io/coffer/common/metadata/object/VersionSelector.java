@@ -3,7 +3,7 @@ package io.coffer.common.metadata.object;
 import io.coffer.common.id.VersionId;
 import io.coffer.proto.metadata.ValueMessages;
 
-/** Which version of a key a request means. */
+/** Selects one version of a key. */
 public sealed interface VersionSelector {
     VersionSelector LATEST = new Latest();
     VersionSelector NULL = new Null();

@@ -2,7 +2,7 @@ package io.coffer.common.metadata.object;
 
 import io.coffer.proto.metadata.QueryMessages;
 
-/** Which of an object's bytes to resolve. */
+/** Selects the bytes of an object whose runs a query returns. */
 public sealed interface Window {
     Window NONE = new None();
 

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The cluster map as the metaservers push it. It may be behind by what the network takes, or by some seconds while servers change;
- * a stale map costs its user a retry, never a wrong answer. Thread-safe; listeners are called by one thread, and should return soon.
+ * Follows the cluster map as the metaservers push it. It may lag by the network delay, or by some seconds during a failover. A stale
+ * map causes a retry, never a wrong answer. Thread-safe; listeners run on one thread and should return quickly.
  */
 public final class ClusterMapWatch implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMapWatch.class);

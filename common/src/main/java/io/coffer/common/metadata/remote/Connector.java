@@ -2,7 +2,7 @@ package io.coffer.common.metadata.remote;
 
 import io.grpc.ManagedChannelBuilder;
 
-/** Makes channels to metaservers, encrypted and authenticated as the cluster asks. Thread-safe. */
+/** Opens channels to metaservers, with the encryption and authentication that the cluster requires. Thread-safe. */
 @FunctionalInterface
 public interface Connector {
     /**

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One metaserver, as a caller sees it: at most one connection at a time, a new one after a failure. gRPC's own keep-alive is no
- * help, as it waits for ten seconds at least; so a connection that owes answers and is silent is pinged. Thread-safe.
+ * Maintains at most one connection to a metaserver, and reconnects after a failure. It pings a silent connection that has calls
+ * pending, because gRPC's keep-alive waits for at least ten seconds. Thread-safe.
  */
 final class Endpoint {
     private static final Logger LOG = LoggerFactory.getLogger(Endpoint.class);
@@ -81,7 +81,7 @@ final class Endpoint {
         }
     }
 
-    /** @param time that its answers tell of */
+    /** @param time receives the group times that the responses report */
     Endpoint(String address, Connector connector, Ticker ticker, GroupTime time) {
         this.address = address;
         this.connector = connector;

@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metaservers that are known: those that were configured, for ever, and those of the cluster map. Remembers who led which
- * group last. Thread-safe.
+ * Tracks the known metaservers and the last leader of each group. Configured metaservers are always kept, and the others follow the
+ * cluster map. Thread-safe.
  */
 final class Endpoints {
     private final Connector connector;
@@ -66,7 +66,7 @@ final class Endpoints {
         }
     }
 
-    /** Who led the group last. */
+    /** Returns the group's last known leader. */
     @Nullable
     Endpoint leader(GroupId group) {
         return leaders.get(group);

@@ -22,9 +22,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls on one connection to a metaserver. When the stream ends, every call on it fails. Thread-safe.
+ * Multiplexes calls over one stream to a metaserver. When the stream ends, all its calls fail. Thread-safe.
  *
- * <p>Outcomes are told on the thread that reads the stream, so what depends on them must be quick; everything else on threads of their own.
+ * <p>Results are delivered on the thread that reads the stream, so their continuations must be quick. Everything else runs on
+ * separate threads.
  */
 final class Exchange implements ClientResponseObserver<Calls, Answers> {
     private final Ticker ticker;

@@ -2,7 +2,7 @@ package io.coffer.common.metadata.remote;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The latest time of any group, as far as metaservers have told of it with their answers. Thread-safe. */
+/** Tracks the latest time of any group that metaservers have reported in their responses. Thread-safe. */
 final class GroupTime {
     private final AtomicLong latest = new AtomicLong();
 

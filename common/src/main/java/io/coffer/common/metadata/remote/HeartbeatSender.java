@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the leader of the system group every second that this process is there, and learns the cluster's time. */
+/** Sends this process's heartbeat to the system group's leader every second, and receives the cluster's time. */
 public final class HeartbeatSender implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatSender.class);
 

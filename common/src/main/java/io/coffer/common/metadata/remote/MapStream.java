@@ -12,7 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One stream of map updates, taken one by one: the server sends no more than a few ahead. For one thread. */
+/** Reads one stream of map updates, of which the server sends only a few ahead. Used by one thread. */
 final class MapStream implements ClientResponseObserver<WatchMapRequest, MapUpdate> {
     /** Holds what was asked for, and the end. */
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();

@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * One side of a stream on which many threads talk: each message carries what has gathered while the last one was on its way, so that a
- * busy stream costs less for each of them, and one caller alone waits for nobody. Keeps what the other side doesn't take yet; whoever sends
- * bounds that. Thread-safe.
+ * Batches the items that many threads send on one stream. Each message carries the items that accumulated while the previous one was
+ * sent, so a busy stream costs less for each item and a single caller does not wait. Items are buffered until the other side accepts
+ * them, and senders must bound their number. Thread-safe.
  *
  * @param <E> what threads send
  * @param <M> the messages of the stream
@@ -25,7 +25,7 @@ public final class MessageBatcher<E extends MessageBatcher.Item, M> {
     private final Function<List<E>, M> message;
     private final Queue<E> waiting = new ConcurrentLinkedQueue<>();
 
-    /** Reasons to look at the queue since somebody began to; who raises it from zero does the looking. */
+    /** Counts the requests to drain the queue since the current drain began. The thread that raises it from zero drains the queue. */
     private final AtomicInteger reasons = new AtomicInteger();
 
     private volatile boolean finishing;

@@ -2,7 +2,7 @@ package io.coffer.common.metadata.remote;
 
 import java.time.Duration;
 
-/** The bounds of this package. */
+/** The limits of the metadata client. */
 final class MetadataClientLimits {
     /** A connection that owes an answer and was silent for this long is asked whether it is alive. */
     static final Duration SILENCE = Duration.ofMillis(500);

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Questions to whatever metaserver of the caller's cluster runs at one address. */
+/** Queries the metaserver at one address, which must belong to the caller's cluster. */
 public final class MetaserverProbe {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 

@@ -25,8 +25,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call on its way from server to server, until one answers or the deadline passes. A round asks each candidate once, leaders by
- * reputation first; a pause comes before the next round. One attempt at a time, so nothing here needs a lock.
+ * Tries one call on one server after another, until one answers or the deadline passes. Each round asks every candidate once,
+ * presumed leaders first, and is followed by a pause. Only one attempt runs at a time, so no lock is needed.
  */
 final class RemoteCall<R extends Reply> {
     private final Endpoints endpoints;

@@ -36,11 +36,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metadata groups over the network. Within a call's deadline it follows leaders: a call that a server can't answer, or doesn't
- * because it died or hangs, goes to the next one, never to two at a time, and a command always under the same request id, which the
- * groups remember.
+ * Calls the metadata groups over the network, and follows their leaders within a call's deadline. If a server cannot answer, has
+ * died or hangs, the call goes to the next, never to two at once. A command keeps its request id, by which the groups detect
+ * duplicates.
  *
- * <p>Thread-safe. Futures complete on virtual threads, many on the one that reads a server's answers: what hangs on them must be quick.
+ * <p>Thread-safe. Futures complete on virtual threads, often on the one that reads a server's responses, so continuations must be
+ * quick.
  */
 public final class RemoteMetadataClient implements MetadataClient, Closeable {
     private final Settings settings;
@@ -55,11 +56,11 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
     private volatile @Nullable String dismissed;
 
     /**
-     * What one process may ask.
+     * The limits for one process's calls.
      *
-     * @param deadline of one call, after which its caller may repeat it
-     * @param calls in flight; more are turned away
-     * @param bytes of the same
+     * @param deadline for one call, after which its caller may retry
+     * @param calls the most calls in flight; more are refused
+     * @param bytes the most bytes in flight
      */
     public record Settings(Duration deadline, int calls, long bytes) {
         public static final Settings DEFAULT = new Settings(Duration.ofSeconds(10), 16_384, 128L << 20);
@@ -166,7 +167,7 @@ public final class RemoteMetadataClient implements MetadataClient, Closeable {
         return result;
     }
 
-    /** Closes it for a process that must not reach the metadata any more. Later calls are refused, so that nobody repeats them. */
+    /** Closes the client of a process that must no longer reach the metadata. Later calls are refused, so that they are not retried. */
     public void dismiss(String why) {
         dismissed = why;
         close();

@@ -5,7 +5,7 @@ import io.coffer.gateway.core.error.RequestException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/** The refusals of authentication, with Amazon's messages and elements. None of them carries a secret. */
+/** Creates the authentication errors, with Amazon's messages and elements. None contains a secret. */
 final class AuthErrors {
     /** The most of a client's own words that an answer repeats, in characters. */
     private static final int MAX_ECHO = 1024;

@@ -5,11 +5,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What authentication accepts.
+ * Configures which signatures authentication accepts.
  *
  * @param services service names of the credential scope; the first is named to a client that used another
  * @param sigV2 where signature version 2 is accepted
- * @param regions the regions of the credential scope; empty accepts any but the empty one. The first is named to a client that used another
+ * @param regions the regions of the credential scope; empty accepts any but the empty one. The first is named to a client that used
+ *     another
  * @param maxSkew how far a header-signed request's time may be from ours
  * @param maxPresignedExpiry the longest life of a version 4 link
  * @param maxV2Expiry the longest life of a version 2 link, counted from now because such a link doesn't say when it was made
@@ -43,8 +44,8 @@ public record AuthSettings(
     }
 
     /**
-     * The same for a protocol that manages the store. It belongs to no region, so that the regions of S3 shut nobody out of it. It refuses
-     * version 2, which signs neither a service nor the query.
+     * Returns these settings for an administrative protocol. It has no region, so S3's regions cannot lock an administrator out. It
+     * refuses version 2, which signs neither the service nor the query.
      */
     public AuthSettings ofAdmin(List<String> names) {
         return withServices(names).withRegions(List.of()).withSigV2(SigV2.FALSE);

@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one function that every request passes to become an identity, before anything is known of what it asks for. It is
- * exhaustive over the forms of authentication: none means anonymous, two at once and unknown ones are refused. Thread-safe.
+ * Determines the identity of every request before its operation is known. A request without authentication is anonymous, and one
+ * with an unknown form or with two forms is refused. Thread-safe.
  */
 public final class Authenticator implements SenderCheck {
     private final KnownKeys keys;
@@ -151,7 +151,7 @@ public final class Authenticator implements SenderCheck {
         };
     }
 
-    /** What comes before the first blank or colon: all that an answer may repeat of a header that might hold a secret. */
+    /** Returns the text before the first blank or colon. A response may repeat no more, because the header might hold a secret. */
     private static String scheme(String authorization) {
         int end = 0;
         while (end < authorization.length() && authorization.charAt(end) != ' ' && authorization.charAt(end) != ':') {

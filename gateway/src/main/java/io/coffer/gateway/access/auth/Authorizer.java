@@ -29,17 +29,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one decision whether an S3 request may do what it asks; what no rule allows is denied. For each action that the request needs, the
- * {@link Evaluator} combines the sender's own policies with what {@link BucketPermissions} says for the owners of the bucket and the object. The root
- * of a bucket's account can always read, replace and remove the bucket's policy, whatever that says. Anonymous requests may neither list buckets nor
- * create them. The buckets of a disabled account or tenant are closed to everybody. Thread-safe.
+ * Authorises S3 requests, and denies by default. For each required action, the {@link Evaluator} combines the sender's policies with
+ * the {@link BucketPermissions} of the bucket and the object. The root user of a bucket's account can always read, replace and
+ * remove the bucket policy. Anonymous requests can neither list nor create buckets. The buckets of a disabled account or tenant are
+ * closed to all. Thread-safe.
  */
 public final class Authorizer implements AccessCheck {
-    /** What a bucket's policy can't take from the root of its account: else nobody could ever mend it. */
+    /** The actions that a bucket policy cannot deny to its account's root user, because a wrong policy could then never be fixed. */
     private static final Set<String> OWNERS_WAY_BACK =
             Set.of("s3:GetBucketPolicy", "s3:PutBucketPolicy", "s3:DeleteBucketPolicy");
 
-    /** What can be asked without a bucket: to list buckets, to create one, and what the new one may be given at once. */
+    /** The actions that need no existing bucket: listing buckets, creating one, and setting its initial options. */
     private static final Set<String> WITHOUT_BUCKET = Set.of(
             "s3:ListAllMyBuckets",
             "s3:CreateBucket",

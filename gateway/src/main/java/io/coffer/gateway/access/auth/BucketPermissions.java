@@ -23,17 +23,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the owners of a bucket and of an object say about one request: the bucket's policy, access control lists, public-access blocks, and
- * that whoever began an upload may end it. Where lists count, only an object's owner says who may read it and its grants. Used by the request's thread.
+ * Evaluates the resource's side of one request: the bucket policy, ACLs, public-access blocks, and an initiator's right to end its
+ * upload. Where ACLs apply, only an object's owner grants read access to it and its ACL. Used by the request's thread.
  */
 final class BucketPermissions implements ResourceRules {
-    /** Who may write into a bucket may delete its own objects there. */
+    /** Write access to a bucket includes deleting one's own objects in it. */
     private static final String DELETE = "s3:DeleteObject";
 
     private static final String PUT = "s3:PutObject";
     private static final String PUT_ACL = "s3:PutObjectAcl";
 
-    /** What the account that began an upload may do with it. */
+    /** The actions that the initiating account may perform on an upload. */
     private static final Set<String> INITIATORS = Set.of("s3:AbortMultipartUpload", "s3:ListMultipartUploadParts");
 
     private final Cluster cluster;
@@ -44,7 +44,7 @@ final class BucketPermissions implements ResourceRules {
     private final RequestFacts facts;
     private final AclMode lists;
 
-    /** What kept the last action from being granted although a rule would allow it. */
+    /** The reason why the last action was not granted although a rule allows it. */
     private Hindrance hindrance = Hindrance.NONE;
 
     private enum Hindrance {
@@ -54,9 +54,9 @@ final class BucketPermissions implements ResourceRules {
         PUBLIC_GRANT_IGNORED
     }
 
-    /** What is the same for all requests. */
+    /** The dependencies that all requests share. */
     record Cluster(ResourceFacts resources, PublicAccess publicAccess, AccessCheck access) {
-        /** The lists that count in the bucket. Only with all of them may an object belong to somebody else than its bucket. */
+        /** Returns the ACLs that apply in the bucket. Only if all apply can an object have another owner than its bucket. */
         AclMode lists(Bucket bucket) throws RequestException {
             return isEnforced(bucket)
                     ? AclMode.DISABLED
@@ -147,7 +147,7 @@ final class BucketPermissions implements ResourceRules {
                 + (policy == null ? "it has no policy" : "no statement of its policy allows it") + ", " + grants;
     }
 
-    /** Whether only the owner of the object says who may do this to it, and the bucket's owner is somebody else. */
+    /** Whether only the object's owner can grant this action, and that owner is not the bucket's. */
     private boolean isOthersAffair(String action) throws RequestException {
         if (lists != AclMode.FULL || AclRules.onObject(action) == null || listsWhatItWrites(action)) {
             return false;

@@ -10,10 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The canonical request of version 4, byte for byte as Amazon S3 builds it: paths are not normalised, and every character of
- * the text stands for one byte.
- *
- * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/sig-v4-header-based-auth.html">S3: signature calculations</a>
+ * Builds the canonical request of signature version 4 exactly as Amazon S3 does: paths are not normalised, and each character stands
+ * for one byte. @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/sig-v4-header-based-auth.html">S3: signature
+ * calculations</a>
  */
 final class CanonicalRequest {
     static final String SIGNATURE_PARAMETER = "X-Amz-Signature";

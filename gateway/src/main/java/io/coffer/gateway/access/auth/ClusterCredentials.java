@@ -36,9 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The keys and sessions that a gateway is using. What it knows is believed for {@link #MAX_AGE_MILLIS} from when it was asked for or last
- * confirmed. {@link #watch} confirms all of it with one question, which tells what has changed, so that requests need not ask. Where nobody
- * watches, one caller per key asks again while the others go on. Thread-safe.
+ * Caches the keys and sessions that a gateway is using. An entry is valid for {@link #MAX_AGE_MILLIS} after its lookup or last
+ * confirmation. {@link #watch} confirms all entries with one query for changes, so that requests need no lookup. Without a watcher,
+ * one caller for each key refreshes it while the others continue. Thread-safe.
  */
 public final class ClusterCredentials implements CredentialSource {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterCredentials.class);
@@ -52,13 +52,13 @@ public final class ClusterCredentials implements CredentialSource {
     /** Nothing older is believed. */
     static final long MAX_AGE_MILLIS = 1500;
 
-    /** The most keys that are remembered as unknown. They are kept apart, so that strangers push out nobody. */
+    /** The most keys that are cached as unknown. They are kept separately, so that invalid keys cannot evict valid ones. */
     static final int MAX_REMEMBERED = 10_000;
 
     /** The memory for known keys and sessions: some 15,000 with short policies. Beyond it, the tenant that holds most loses its oldest. */
     static final long MAX_BYTES = 48L << 20;
 
-    /** What is not used for so long is forgotten, so that an idle gateway stops asking. */
+    /** Entries that are unused for this long are dropped, so that an idle gateway stops polling. */
     private static final long IDLE_MILLIS = Duration.ofMinutes(30).toMillis();
 
     /** The reply for one key can have 2 MiB. The tenant of a key is unknown before it, so keys take turns, and sessions by their accounts. */

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key that exists, with a secret that signs for it and with whom it stands for.
+ * An existing access key, with its secret and the identity that it represents.
  *
  * @param barred why it may not be used, for the operator; empty if it may. Its account may be disabled all the same
  * @param createdMillis when the key was made; a session counts as newer than every key

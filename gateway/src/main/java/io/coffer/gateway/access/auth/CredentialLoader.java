@@ -46,7 +46,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the system group for all that a key or a session depends on, and makes a credential of it. Thread-safe. */
+/** Builds a credential from all the records in the system group that a key or session depends on. Thread-safe. */
 final class CredentialLoader {
     /** About what a credential takes in memory without its policies, subjects, tags and context. */
     private static final int BASE_BYTES = 800;

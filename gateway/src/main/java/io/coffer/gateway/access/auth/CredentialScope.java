@@ -31,7 +31,7 @@ record CredentialScope(String accessKey, String date, String region, String serv
                 credential.substring(beforeTerminator + 1));
     }
 
-    /** What the string to sign names: the scope without the access key. */
+    /** Returns the scope without the access key, as it appears in the string to sign. */
     String text() {
         return date + '/' + region + '/' + service + '/' + TERMINATOR;
     }

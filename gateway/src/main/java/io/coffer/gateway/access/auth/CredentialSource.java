@@ -4,7 +4,7 @@ import io.coffer.common.metadata.identity.Session;
 import io.coffer.gateway.core.error.RequestException;
 import java.util.Optional;
 
-/** Knows access keys. Thread-safe; may block. */
+/** Looks up access keys. Thread-safe; may block. */
 @FunctionalInterface
 public interface CredentialSource {
     /**
@@ -23,7 +23,7 @@ public interface CredentialSource {
         return Optional.empty();
     }
 
-    /** What a token says of itself, whether or not its session still holds; empty when it is none of this cluster's. */
+    /** Decodes a token without checking that its session is still valid. The result is empty if this cluster did not issue it. */
     default Optional<Session> readSession(String token, SessionTokens.Use use) {
         return Optional.empty();
     }

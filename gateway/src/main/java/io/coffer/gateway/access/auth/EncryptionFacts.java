@@ -11,10 +11,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of the condition keys about encryption. For one decision; used by its thread.
+ * Supplies the encryption condition keys for one access decision. Used by that decision's thread.
  *
- * <p>Only the first request of a multipart upload can name the encryption. The upload keeps it, but not whether it was named or came from a
- * default. So a part or a completion is first decided as if none had been named, and if that fails, with the encryption of its upload.
+ * <p>Only the first request of a multipart upload can name the encryption, and the upload does not record whether it was named or a
+ * default. So a part or completion is first evaluated as if none had been named and, if that fails, with the upload's encryption.
  */
 final class EncryptionFacts {
     private final AccessQuestion question;

@@ -11,7 +11,7 @@ import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.SwitchSource;
 import java.util.Optional;
 
-/** Gives the users of an account whose {@code iam.mode} is {@code flat} full access to S3. Denials and limits still hold. Thread-safe. */
+/** Gives full S3 access to the users of an account whose {@code iam.mode} is {@code flat}. Denials and limits still apply. Thread-safe. */
 public final class FlatRights implements CredentialSource {
     private final CredentialSource credentials;
     private final SwitchSource switches;
@@ -21,7 +21,7 @@ public final class FlatRights implements CredentialSource {
         this.switches = switches;
     }
 
-    /** The rights that somebody has with the switches of its account; the same ones where these change nothing. */
+    /** Returns a principal's rights under its account's profile settings, or the same rights if those change nothing. */
     public static Rights of(Principal who, Rights rights, SwitchSource switches) throws RequestException {
         return isFlat(who, switches) ? rights.withGranted(BuiltInPolicies.fullAccessToS3()) : rights;
     }

@@ -9,10 +9,9 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Verifies the signatures of HTML forms, versions 4 and 2: each signs the policy, as it is written in its field. What the policy says is
- * judged by others. Thread-safe.
- *
- * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/sigv4-authentication-HTTPPOST.html">S3: forms</a>
+ * Verifies the version 4 and version 2 signatures of HTML forms, which sign the text of the policy field. It does not evaluate the
+ * policy. Thread-safe. @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/sigv4-authentication-HTTPPOST.html">S3:
+ * forms</a>
  */
 final class FormVerifier {
     private static final String TOKEN = "x-amz-security-token";

@@ -9,7 +9,7 @@ import io.coffer.gateway.core.sender.Identity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the credential that a signature claims, and refuses those that may not be used. */
+/** Finds the credential that a signature names, and refuses one that may not be used. */
 final class KnownKeys {
     /** The longest access key there can be, in characters; longer ones are refused without a look-up. */
     static final int MAX_ACCESS_KEY_LENGTH = 128;
@@ -88,7 +88,10 @@ final class KnownKeys {
                 + ", has ended: it was revoked, or its key, user, role, provider, account or tenant was disabled or deleted, or its key was rotated";
     }
 
-    /** Who has signed. It is asked after the signature was verified, so that only the key's holder learns that its account is disabled. */
+    /**
+     * Returns the signer's identity. Call it after verifying the signature, so that only the key's holder learns that its account is
+     * disabled.
+     */
     static Identity.Signed holder(Credential credential) throws RequestException {
         if (!credential.account().enabled()) {
             throw new RequestException(RequestError.ACCOUNT_PROBLEM)

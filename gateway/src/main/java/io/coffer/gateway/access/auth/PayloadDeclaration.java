@@ -7,7 +7,7 @@ import io.coffer.gateway.store.payload.PayloadCheck;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/** The values of {@code x-amz-content-sha256}. */
+/** Interprets the values of {@code x-amz-content-sha256}. */
 final class PayloadDeclaration {
     static final String HEADER = "x-amz-content-sha256";
     static final String UNSIGNED = "UNSIGNED-PAYLOAD";
@@ -35,9 +35,9 @@ final class PayloadDeclaration {
     }
 
     /**
-     * What a value that passed {@link #require} means.
+     * Returns the check for a value that has passed {@link #require}.
      *
-     * @param signer makes the signer of chunks, when the value asks for one
+     * @param signer creates the chunk signer if the value needs one
      */
     static PayloadCheck check(String value, Supplier<ChunkSigner> signer) {
         return switch (value) {
@@ -64,7 +64,7 @@ final class PayloadDeclaration {
         });
     }
 
-    /** Whether nobody looks at the declaration, unless it is part of what was signed. */
+    /** Whether the request is a GET or HEAD, whose declaration matters only as part of the signed text. */
     static boolean isRead(Request request) {
         return request.method().equals("GET") || request.method().equals("HEAD");
     }

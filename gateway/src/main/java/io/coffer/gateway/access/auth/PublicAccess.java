@@ -8,7 +8,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switches;
 import org.jspecify.annotations.Nullable;
 
-/** What a bucket, its owner's account and its switches forbid together: the strictest of them. Thread-safe. */
+/** Combines the public-access blocks of a bucket, its owner's account and its profile settings into the strictest. Thread-safe. */
 public final class PublicAccess implements PublicBlocks {
     private static final PublicAccessBlock NOTHING = new PublicAccessBlock(false, false, false, false);
 

@@ -14,11 +14,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Headers that are given as parameters of a signed query. Many SDKs put them there when they presign a request, so that whoever uses the link
- * needn't know them. S3 obeys them like headers, with three exceptions, which have to be real headers: checksums, because SDKs add those of an
- * empty body; the source of a copy; and encryption.
- *
- * @see <a href="https://github.com/aws/aws-sdk-go/issues/1467">How SDKs and S3 treat metadata in the query</a>
+ * Extracts headers from the parameters of a signed query. Many SDKs move them there when presigning, so that the link's user need
+ * not send them. S3 treats them as headers, with three exceptions that must be real headers: checksums (because SDKs add those of an
+ * empty body), the source of a copy, and encryption. @see <a href="https://github.com/aws/aws-sdk-go/issues/1467">How SDKs and S3
+ * treat metadata in the query</a>
  */
 final class QueryHeaders {
     private static final String AMAZON = "x-amz-";
@@ -26,7 +25,7 @@ final class QueryHeaders {
     private static final List<String> ONLY_AS_HEADERS =
             List.of("x-amz-checksum-", "x-amz-copy-source", "x-amz-server-side-encryption");
 
-    /** What signs the request, or describes how its body travels. */
+    /** The names that sign the request or describe the transfer of its body. */
     private static final Set<String> NOT_OBEYED = Set.of(
             "x-amz-algorithm",
             "x-amz-content-sha256",
@@ -52,7 +51,7 @@ final class QueryHeaders {
             "if-none-match",
             "if-unmodified-since");
 
-    /** What version 2 signs as a header too, although it is not obeyed as one in other links. */
+    /** The names that version 2 also signs as headers, although other links do not treat them as headers. */
     private static final Set<String> SIGNED_BY_V2 = Set.of("content-md5", "x-amz-security-token");
 
     private static final String TOKEN_SPECIALS = "!#$%&'*+-.^_`|~";

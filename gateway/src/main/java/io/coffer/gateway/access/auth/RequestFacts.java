@@ -30,7 +30,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What a request and what it acts on tell the conditions of a policy. For one decision; used by its thread. */
+/**
+ * Supplies the values of policy condition keys from a request and its resource, for one access decision. Used by that decision's
+ * thread.
+ */
 final class RequestFacts implements PolicyFacts {
     private static final String V4 = "AWS4-HMAC-SHA256";
     private static final String V2 = "AWS";
@@ -109,7 +112,7 @@ final class RequestFacts implements PolicyFacts {
         return version;
     }
 
-    /** Who began the upload that is acted on; null when there is none. */
+    /** Returns the initiator of the addressed upload, or null if there is none. */
     @Nullable
     AccountId initiator() throws RequestException {
         String key = question.key();
@@ -297,7 +300,7 @@ final class RequestFacts implements PolicyFacts {
                 && (V2Verifier.isIn(request.query()) || !request.headers().contains(FORM_ALGORITHM));
     }
 
-    /** What is signed, but neither in a header nor in the query, is a form. */
+    /** A signed request with no signature in its headers or query is a form. */
     private boolean isForm() {
         return request.identity() instanceof Identity.Signed && header("Authorization") == null && !isPresigned();
     }
@@ -333,7 +336,7 @@ final class RequestFacts implements PolicyFacts {
         return existing == null ? null : existing.attributes().tags().get(tag);
     }
 
-    /** What isn't well-formed gives no tags: the operation refuses it. */
+    /** Malformed input yields no tags, because the operation refuses it. */
     private Map<String, String> requestTags() {
         if (question.change() instanceof VersionChange.Tags(Map<String, String> changed)) {
             return changed;
@@ -372,7 +375,7 @@ final class RequestFacts implements PolicyFacts {
         return request.write().legalHold();
     }
 
-    /** Of writes only. A part isn't an object yet, and an upload that begins neither. */
+    /** Applies to writes only. Neither uploading a part nor starting an upload creates an object. */
     private @Nullable String createsObject() {
         QueryParameters query = request.query();
         boolean post = request.method().equals("POST");

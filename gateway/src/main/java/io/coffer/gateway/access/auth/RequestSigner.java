@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 
-/** The client's side of version 4: signs requests to this or any other S3 endpoint. Thread-safe. */
+/** Signs requests to this or any other S3 endpoint with signature version 4. Thread-safe. */
 public final class RequestSigner {
-    /** What {@code x-amz-content-sha256} says of a body that isn't signed. */
+    /** The value of {@code x-amz-content-sha256} for an unsigned body. */
     public static final String UNSIGNED_PAYLOAD = PayloadDeclaration.UNSIGNED;
 
     private static final HexFormat HEX = HexFormat.of();

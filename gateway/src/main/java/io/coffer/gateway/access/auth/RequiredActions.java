@@ -7,10 +7,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The actions that a request needs, of which its operation's are only the usual ones: acting on a version is another action than on
- * what is current, and headers ask for more.
- *
- * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/using-with-s3-policy-actions.html">Required permissions</a>
+ * Determines the actions that a request requires. They can differ from the operation's usual ones, because addressing a version is a
+ * separate action and some headers require more. @see <a
+ * href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/using-with-s3-policy-actions.html">Required permissions</a>
  */
 final class RequiredActions {
     private static final Map<String, String> ON_VERSION = Map.of(

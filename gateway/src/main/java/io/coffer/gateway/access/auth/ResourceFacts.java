@@ -12,7 +12,10 @@ import io.coffer.gateway.core.switches.Switches;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the decision must know of what is acted on. May block; a bucket that has none of it costs nothing. */
+/**
+ * Supplies the facts about a resource that an access decision needs. It may block, but costs nothing for a bucket that has none of
+ * them.
+ */
 public interface ResourceFacts {
 
     /** The switches that hold for the bucket. */
@@ -26,7 +29,7 @@ public interface ResourceFacts {
     @Nullable
     AccessControlList acl(Bucket bucket) throws RequestException;
 
-    /** What an account forbids for all of its buckets; null when it says nothing. */
+    /** Returns the public-access block for all of an account's buckets, or null if it has none. */
     @Nullable
     PublicAccessBlock accountBlock(AccountId owner) throws RequestException;
 
@@ -41,7 +44,7 @@ public interface ResourceFacts {
     @Nullable
     ObjectVersion version(Bucket bucket, String key, @Nullable String versionId) throws RequestException;
 
-    /** Who began an upload; null when there is none with that id. */
+    /** Returns the initiator of an upload, or null if no upload has that id. */
     @Nullable
     AccountId initiator(Bucket bucket, String key, String uploadId) throws RequestException;
 

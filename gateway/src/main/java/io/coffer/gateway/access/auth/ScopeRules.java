@@ -5,7 +5,7 @@ import io.coffer.gateway.core.switches.SwitchSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the scope of a version 4 signature must be. */
+/** Validates the scope of a version 4 signature. */
 final class ScopeRules {
     private final AuthSettings settings;
     private final @Nullable SwitchSource switches;
@@ -17,9 +17,9 @@ final class ScopeRules {
     }
 
     /**
-     * What is wrong with a scope.
+     * Describes an invalid scope.
      *
-     * @param region the right one, when that is what is wrong
+     * @param region the expected region, if the region is wrong
      */
     record Fault(String why, @Nullable String region) {}
 

@@ -3,7 +3,7 @@ package io.coffer.gateway.access.auth;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
-/** A secret access key. It never shows itself: {@link #toString} says nothing, and comparing takes constant time. */
+/** A secret access key. {@link #toString} does not reveal it, and comparisons take constant time. */
 public final class Secret {
     private final byte[] bytes;
 

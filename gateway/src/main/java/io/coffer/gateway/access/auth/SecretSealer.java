@@ -4,7 +4,7 @@ import io.coffer.common.seal.Sealer;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 
-/** Seals secret access keys with the cluster's key, each for its access key. Thread-safe. */
+/** Encrypts secret access keys with the cluster key, and binds each to its access key. Thread-safe. */
 public record SecretSealer(Sealer sealer) {
 
     public ByteBuffer seal(String accessKey, Secret secret) {

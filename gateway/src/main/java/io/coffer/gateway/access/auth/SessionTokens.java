@@ -8,18 +8,18 @@ import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.Optional;
 
-/** Seals sessions into tokens and opens them. See {@code docs/internals/formats/identity.md}. Thread-safe. */
+/** Encrypts sessions into tokens and decrypts them. See {@code docs/internals/formats/identity.md}. Thread-safe. */
 public final class SessionTokens {
     /** The longest token, in characters. It has to fit into a request's head beside everything else. */
     public static final int MAX_LENGTH = 8192;
 
     private final Sealer sealer;
 
-    /** What a token is for. A token of one use never opens as one of the other, because the first kind stands in links for all to read. */
+    /** The purpose of a token. A token is never valid for the other purpose, because the first kind is visible in links. */
     public enum Use {
         /** It goes with a signature by the session's secret. */
         SIGNED("session token"),
-        /** Whoever shows it is believed. */
+        /** Possession of the token alone authenticates. */
         BEARER("bearer token");
 
         private final String sealedFor;

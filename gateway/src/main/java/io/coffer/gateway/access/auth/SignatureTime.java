@@ -7,7 +7,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.OptionalLong;
 
-/** The spellings of time in signed requests. */
+/** Parses and formats the timestamps of signed requests. */
 final class SignatureTime {
     private static final int ISO_BASIC_LENGTH = "yyyyMMddTHHmmssZ".length();
 

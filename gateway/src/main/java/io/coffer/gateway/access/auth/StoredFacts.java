@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the metadata groups know of what is acted on. Thread-safe; blocks. */
+/** Reads {@link ResourceFacts} from the metadata groups. Thread-safe; blocks. */
 public final class StoredFacts implements ResourceFacts {
     private static final Set<Refusal> MISSING = Set.of(Refusal.NO_SUCH_KEY, Refusal.NO_SUCH_VERSION);
 

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides who may sign by version 2: an endpoint has a ceiling, and below that the switches of the key's account decide. Each key that
- * does is named in the log once a day, so that operators can find the clients before they retire it. Thread-safe.
+ * Decides which keys may use signature version 2. The endpoint sets an upper bound, within which the profile settings of the key's
+ * account decide. Each such key is logged once a day, so that operators can find the clients before retiring version 2. Thread-safe.
  */
 final class V2Admission {
     private static final Logger LOG = LoggerFactory.getLogger(V2Admission.class);
@@ -80,7 +80,7 @@ final class V2Admission {
                 userAgent == null ? "not named" : Redaction.forLog(userAgent, MAX_AGENT_CHARS));
     }
 
-    /** Refuses a request of another account if the bucket's owner was denied version 2. A mere default binds nobody else. */
+    /** Refuses another account's request if version 2 was denied to the bucket's owner. A mere default does not bind other accounts. */
     static void requireOfBucket(Request request, Switches switches) throws RequestException {
         if (switches.position(Switch.SIGV2).level() != null && RequestFacts.isSignedByV2(request)) {
             requireForm(request.headers().contains("authorization") ? SigV2.TRUE : SigV2.LINKS, switches);

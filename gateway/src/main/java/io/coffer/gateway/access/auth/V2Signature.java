@@ -45,8 +45,8 @@ final class V2Signature {
             "response-expires");
 
     /**
-     * Subresources that are younger than the clients that sign by version 2, such as boto3, which don't sign them. In requests that are signed
-     * in a header they may be missing: nobody hands such a request on.
+     * Subresources that are newer than version 2 clients such as boto3, which do not sign them. They may be unsigned in a request
+     * with a signature header, because such a request is not passed on to others.
      */
     private static final Set<String> YOUNGER = Set.of(
             "abac",
@@ -63,9 +63,9 @@ final class V2Signature {
     private V2Signature() {}
 
     /**
-     * What clients may have signed of a request whose signature is in a header, the usual one first.
+     * Returns the strings that a client may have signed for a signature header, the usual one first.
      *
-     * @param date the Date line: empty when x-amz-date tells the time
+     * @param date the Date line, which is empty if x-amz-date is present
      */
     static List<String> ofHeader(Request request, String date) {
         List<String> texts = new ArrayList<>(ofLink(request, date));
@@ -90,8 +90,9 @@ final class V2Signature {
     }
 
     /**
-     * What clients may have signed of a link, the usual one first. For a bucket in the path the Python SDK sends {@code /bucket} and signs
-     * {@code /bucket/}, which S3 takes too. A plus in a path may have been escaped when the link was signed, but only as the character that it is read as now.
+     * Returns the strings that a client may have signed for a link, the usual one first. For a path-style bucket the Python SDK
+     * sends {@code /bucket} but signs {@code /bucket/}, which S3 accepts. A plus in a path may have been signed in escaped form, but
+     * only as the character that it is now read as.
      *
      * @param date the link's expiry
      */

@@ -3,7 +3,7 @@ package io.coffer.gateway.access.auth;
 import io.coffer.gateway.store.payload.ChunkSigner;
 import java.util.HexFormat;
 
-/** The chain of signatures that an aws-chunked body of version 4 carries. */
+/** Computes the version 4 signature chain of an aws-chunked body. */
 final class V4ChunkSigner implements ChunkSigner {
     private static final HexFormat HEX = HexFormat.of();
 

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request says about its version 4 signature, in the header or in the query; well-formed and not yet believed.
+ * The version 4 signature of a request, from its header or query. It is well-formed but not yet verified.
  *
  * @param signedHeaders as sent
  * @param signature as sent

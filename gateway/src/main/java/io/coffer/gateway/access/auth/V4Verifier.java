@@ -176,8 +176,8 @@ final class V4Verifier {
     }
 
     /**
-     * The host, Content-MD5 and every header that S3 obeys must be signed, or whoever carries the request could change what it
-     * does. {@code x-amz-content-sha256} is part of the canonical request in any case.
+     * The host, Content-MD5 and every header that S3 acts on must be signed, or an intermediary could change the request's effect.
+     * {@code x-amz-content-sha256} is always part of the canonical request.
      */
     private static void requireSigned(V4Claim claim, Headers headers) throws RequestException {
         List<String> signed = claim.signedHeaders();

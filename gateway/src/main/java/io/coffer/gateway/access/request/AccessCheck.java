@@ -4,8 +4,8 @@ import io.coffer.gateway.core.error.RequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one decision whether a request may do what it asks. The pipeline asks about the request's target; operations ask about what it can't see:
- * the source of a copy, each of many keys, what a body wants changed, what is shown of a version beside its bytes.
+ * Decides whether a request is authorised. The pipeline asks about the request's target. Operations ask about resources that the
+ * pipeline cannot see: the source of a copy, each key of a batch, changes named in a body, and a version's metadata.
  */
 public interface AccessCheck {
     /** AccessDenied unless the request is allowed. */

@@ -7,15 +7,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question to {@link AccessCheck}: may this request do these actions to this resource?
+ * Asks {@link AccessCheck} whether a request may perform these actions on this resource.
  *
- * @param actions IAM names, e.g. {@code s3:GetObject}; all of them must be allowed, and what the request's headers and version ask for
- *     besides
- * @param resource what is acted on, which may be something else than the request's target
- * @param bucket the bucket of the resource; null for the service, and for a bucket that is about to be created
- * @param versionId the version that is acted on, as the client wrote it; null for the current one
- * @param change what the request's body wants changed; null when it wants nothing
- * @param created where the bucket is to be that the request creates; null when it creates none
+ * @param actions IAM names such as {@code s3:GetObject}; all must be allowed, as must those that the request's headers and version
+ *     add
+ * @param resource the affected resource, which may differ from the request's target
+ * @param bucket the resource's bucket; null for the service, and for a bucket that is about to be created
+ * @param versionId the affected version as the client wrote it; null for the current one
+ * @param change the change that the request's body asks for, or null
+ * @param created the location of the bucket that the request creates, or null
  */
 public record AccessQuestion(
         Request request,
@@ -32,7 +32,7 @@ public record AccessQuestion(
         actions = Set.copyOf(actions);
     }
 
-    /** Of a request that creates no bucket. */
+    /** Describes a request that creates no bucket. */
     public AccessQuestion(
             Request request,
             Set<String> actions,
@@ -43,7 +43,7 @@ public record AccessQuestion(
         this(request, actions, resource, bucket, versionId, change, null);
     }
 
-    /** Of a request whose body says nothing of what it acts on. */
+    /** Describes a request whose body names no resource. */
     public AccessQuestion(
             Request request,
             Set<String> actions,

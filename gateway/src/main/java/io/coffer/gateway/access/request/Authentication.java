@@ -5,7 +5,7 @@ import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.payload.PayloadCheck;
 
 /**
- * Who sent a request, and what the signature promises about its body.
+ * The sender of a request, and the check that its signature requires of the body.
  *
  * @param headers those of the request, and those that its signed query stands for
  */

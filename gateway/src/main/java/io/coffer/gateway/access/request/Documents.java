@@ -10,8 +10,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Reads documents that requests carry: whole, and verified before anybody looks at them. Their body refuses what is longer than the
- * operation takes.
+ * Reads the document in a request's body completely, and verifies it before it is parsed. The body enforces the operation's size
+ * limit.
  */
 public final class Documents {
     private Documents() {}

@@ -5,10 +5,7 @@ import io.coffer.gateway.core.http.Headers;
 import java.util.Locale;
 import java.util.Set;
 
-/**
- * The headers of a request that say something. Several clients send one without a value where they were given none, which Amazon takes as if
- * it weren't there.
- */
+/** Drops headers without a value. Several clients send those for unset options, and Amazon treats them as absent. */
 final class NonEmptyHeaders {
     /** Where an empty value is more likely a mistake, and overlooking it would store something else than was meant. */
     private static final Set<String> NEVER_OVERLOOKED =

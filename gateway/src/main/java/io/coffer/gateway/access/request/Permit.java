@@ -8,11 +8,11 @@ import io.coffer.gateway.core.error.RequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * That a request is allowed, and of which version. A decision that rests on a version's grants or tags says nothing of another one that
- * has taken its place meanwhile.
+ * Records that a request is allowed, and for which version. A decision that depends on a version's ACL or tags does not apply to
+ * another version that has replaced it meanwhile.
  */
 public sealed interface Permit {
-    /** Of a decision that rests on no version: any will do. */
+    /** The permit of a decision that depends on no version, and so applies to all. */
     Permit ANY = new Any();
 
     /** The permit to learn only that no version exists. For ListBuckets, it means that each bucket needs a decision of its own. */

@@ -9,13 +9,13 @@ import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 import org.jspecify.annotations.Nullable;
 
-/** What is forbidden for a bucket: by itself, by its owner's account or by {@code s3.public-access}. May block. */
+/** Finds a bucket's effective public-access block from its own setting, its owner's account and {@code s3.public-access}. May block. */
 public interface PublicBlocks {
     PublicAccessBlock EVERYTHING = new PublicAccessBlock(true, true, true, true);
 
     PublicAccessBlock of(Bucket bucket) throws RequestException;
 
-    /** What will be forbidden for a bucket that an account with these switches creates. */
+    /** Returns the block that will apply to a new bucket of an account with these profile settings. */
     PublicAccessBlock ofNewBucket(AccountId owner, Switches switches) throws RequestException;
 
     /** The block that a new bucket is given; null for none. */

@@ -16,11 +16,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request, from the moment its head is decoded until it is answered. Signatures, policies and operations all read this one type.
+ * Represents a request from the decoding of its head to its response. Signatures, policies and operations all read this type.
  *
- * <p>More becomes known in two steps, each of which returns a new instance: {@link #authenticated} adds the sender, and {@link #authorized}
- * adds the access decision. Asking for something before its step throws {@link IllegalStateException}, so that a skipped step can never be
- * mistaken for an anonymous sender or for a permission. Used by the request's own thread.
+ * <p>Two steps each return a new instance: {@link #authenticated} adds the sender, and {@link #authorized} adds the access decision.
+ * Reading a value before its step throws {@link IllegalStateException}, so a skipped step is never mistaken for an anonymous sender
+ * or a permission. Used by the request's thread.
  */
 public final class Request {
     private final String method;
@@ -119,17 +119,17 @@ public final class Request {
         return bucket == null ? HostMatch.PATH_STYLE : new HostMatch(HostMatch.Kind.S3, bucket, null, null);
     }
 
-    /** Returns a request with other parameters, which has to be authenticated anew. */
+    /** Returns a request with other parameters, which must be authenticated again. */
     public Request withQuery(QueryParameters other) {
         return new Request(method, address, other, headers, null, null, null);
     }
 
-    /** Returns a request with other headers, which has to be authenticated anew. */
+    /** Returns a request with other headers, which must be authenticated again. */
     public Request withHeaders(Headers others) {
         return new Request(method, address, query, others, null, null, null);
     }
 
-    /** Returns the request for an object in this request's bucket that an HTML form stands for. It has to be authenticated anew. */
+    /** Returns the request that an HTML form represents, for a key in this request's bucket. It must be authenticated again. */
     public Request withKey(String key) {
         HostMatch host = new HostMatch(
                 HostMatch.Kind.S3, null, hostMatch().region(), hostMatch().tenant());
@@ -221,7 +221,7 @@ public final class Request {
         return authorized(authorizedBucket(), permit);
     }
 
-    /** Hides headers from the operation. What was authenticated and decided stays as it is. */
+    /** Hides headers from the operation, and keeps the authentication and the access decision. */
     public Request withoutHeaders(Predicate<String> lowerCaseNames) {
         return new Request(method, address, query, headers.without(lowerCaseNames), sender, decision, body);
     }
@@ -303,7 +303,7 @@ public final class Request {
 
     // Known after authentication
 
-    /** What the client sees as {@code x-amz-request-id}. */
+    /** Returns the value of {@code x-amz-request-id}. */
     public String id() {
         return sender().requestId();
     }
@@ -323,7 +323,7 @@ public final class Request {
         return ofHost == null ? who.tenant() : ofHost;
     }
 
-    /** What the signature promises about the body. */
+    /** Returns the check that the signature requires of the body. */
     public PayloadCheck payload() {
         return sender().payload();
     }
@@ -347,7 +347,7 @@ public final class Request {
         return sender().switches();
     }
 
-    /** What the request asks for besides storing its body. */
+    /** Returns the options of a write, such as tags and conditions. */
     public WriteRequest write() {
         return sender().write();
     }

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** Makes the two names that every answer carries, by which an operator finds it in the logs. Thread-safe. */
+/** Generates the two ids that every response carries, by which an operator finds it in the logs. Thread-safe. */
 public final class RequestIds {
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
     private static final String TRANSACTION = "tx";

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operation finds out that the access log tells, and that neither the request nor its answer shows. Nothing is decided from it. Used
- * by the request's own thread, or by one that it waits for.
+ * Collects facts for the access log that only the operation knows. No decision depends on them. Used by the request's thread, or by
+ * a thread that it waits for.
  */
 public final class RequestNotes {
     private long objectSize = -1;
@@ -16,9 +16,9 @@ public final class RequestNotes {
     private List<DeleteResult.Outcome> deletions = List.of();
 
     /**
-     * What a copy reads.
+     * The source of a copy.
      *
-     * @param size -1 as long as the object was not found
+     * @param size -1 until the object is found
      */
     public record Source(Bucket bucket, CopySource name, long size) {}
 
@@ -44,7 +44,7 @@ public final class RequestNotes {
         return source;
     }
 
-    /** What became of each key of a request that deletes many. */
+    /** Returns the result for each key of a batch delete. */
     public List<DeleteResult.Outcome> deletions() {
         return deletions;
     }

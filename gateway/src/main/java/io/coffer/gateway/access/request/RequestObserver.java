@@ -5,7 +5,7 @@ import io.coffer.gateway.core.sender.Identity;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Hears of every answered request, for metrics. Called on the request's thread; must be quick and never throw. */
+/** Observes every answered request, for metrics. It runs on the request's thread, must be quick and must not throw. */
 @FunctionalInterface
 public interface RequestObserver {
     void answered(Answered request);

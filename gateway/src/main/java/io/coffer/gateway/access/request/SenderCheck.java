@@ -5,15 +5,15 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Switches;
 
-/** Finds out who sent a request, before anything is known of what it asks for. */
+/** Authenticates a request before its operation is known. */
 public interface SenderCheck {
     /** @throws RequestException the exact refusal; the caller must not go on */
     Authentication authenticate(Request request, long nowMillis) throws RequestException;
 
     /**
-     * Who signed an HTML form: that is told by its fields alone.
+     * Authenticates an HTML form by its fields alone.
      *
-     * @throws RequestException the exact refusal, also when the request itself is signed
+     * @throws RequestException the exact refusal, also if the request itself is signed
      */
     Identity authenticateForm(Request request, FormFields fields, long nowMillis) throws RequestException;
 

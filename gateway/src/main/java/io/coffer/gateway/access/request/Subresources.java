@@ -4,10 +4,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Every query parameter that makes a request mean another operation. Amazon's, whether they are offered or not, so that none is
- * ever taken for the plain operation; and {@code append}, {@code compose} and {@code force_delete}, which S3 dialects add.
- *
- * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/API_Operations.html">S3: operations</a>
+ * Lists the query parameters that select another operation. It has all of Amazon's, supported or not, so that none is mistaken for
+ * the plain operation, and {@code append}, {@code compose} and {@code force_delete} from S3 dialects. @see <a
+ * href="https://docs.aws.amazon.com/AmazonS3/latest/API/API_Operations.html">S3: operations</a>
  */
 public final class Subresources {
     public static final Set<String> ALL = Set.of(

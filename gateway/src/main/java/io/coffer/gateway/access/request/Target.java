@@ -2,7 +2,7 @@ package io.coffer.gateway.access.request;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a request is about, after the host name and path were decoded once. */
+/** The resource that a request addresses, decoded once from its host name and path. */
 public sealed interface Target {
     /**
      * A path isn't normalised: {@code //}, {@code .} and {@code ..} are bytes of keys.

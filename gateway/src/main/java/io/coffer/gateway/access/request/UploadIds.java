@@ -5,7 +5,7 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.util.Optional;
 
-/** Upload ids as clients write them. */
+/** Converts upload ids to and from the form that clients use. */
 public final class UploadIds {
     public static final String PARAMETER = "uploadId";
 

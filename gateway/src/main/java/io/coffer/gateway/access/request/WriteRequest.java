@@ -17,11 +17,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a write asks for besides its bytes: metadata, tags, a lock, an access control list, encryption and conditions. Which permissions the
- * request needs, what policies compare and what the operation does all come from here, so that nothing can be asked for that wasn't allowed.
+ * Holds the options of a write: metadata, tags, lock, ACL, encryption and conditions. The required permissions, the policy
+ * conditions and the operation all read them here, so no option can bypass authorisation.
  *
- * <p>Each part is parsed when somebody first needs it, and then kept: most requests ask for nothing. The {@code asksFor} methods also count
- * what is malformed, which the operation refuses when it takes the part itself. Used by the request's own thread.
+ * <p>Each part is parsed on first use, because most requests have none. The {@code asksFor} methods also count a malformed part,
+ * which the operation refuses when it reads that part. Used by the request's thread.
  */
 public final class WriteRequest {
     private static final List<String> TELLING =

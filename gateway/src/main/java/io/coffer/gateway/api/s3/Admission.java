@@ -15,11 +15,11 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds how many requests are under way. Requests that only wait for their clients have places of their own, so that slow clients never
- * take the places of requests that could be worked on. No tenant can take all places of any kind. Thread-safe.
+ * Limits the number of concurrent requests. Requests that only wait for their clients use separate slots, so slow clients never
+ * displace requests that could run. No tenant can occupy all slots of any kind. Thread-safe.
  */
 final class Admission {
-    /** Of as many requests at once, one may be a form whose sender isn't known yet: anybody can send those, and take long over it. */
+    /** One in this many concurrent requests may be a form that is not yet authenticated, because any client can send those slowly. */
     private static final int REQUESTS_PER_FORM = 16;
 
     /** Downloads are bounded by the connections and by the buffers, of which each gets less when there are many. */

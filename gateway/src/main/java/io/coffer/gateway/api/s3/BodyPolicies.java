@@ -15,13 +15,13 @@ import io.coffer.gateway.store.payload.PayloadCheck;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** What a request's body may be, checked before any of it is read where the head tells. Thread-safe. */
+/** Checks a request's body against its operation's limits, before reading it if the head allows that. Thread-safe. */
 final class BodyPolicies {
 
-    /** What a body may have that nobody asked for; it is read only to verify its signature. */
+    /** The limit for a body that the operation does not expect. Such a body is read only to verify its signature. */
     static final long MAX_IGNORED_BYTES = 64L << 10;
 
-    /** What a request without a body says of it when it signs it: the SHA-256 of no bytes. */
+    /** The check for a signed request without a body: the SHA-256 of no bytes. */
     private static final PayloadCheck NOTHING =
             new PayloadCheck.Sha256("e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
 

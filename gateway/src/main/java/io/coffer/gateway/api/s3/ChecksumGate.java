@@ -13,10 +13,10 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Enforces {@code s3.checksums} where it is not {@code verify}. Operations never see the headers that it ignores or rejects.
+ * Enforces {@code s3.checksums} if it is not {@code verify}. Operations never see the headers that it ignores or rejects.
  *
- * <p>The checksum of a document, such as that of DeleteObjects or of a configuration, is verified in every position. Amazon requires one
- * there, so current SDKs send it however they are set, and rejecting it would leave these operations without a client.
+ * <p>The checksum of a document, such as that of DeleteObjects or a configuration, is verified under every setting. Amazon requires
+ * one there, so current SDKs always send it, and rejecting it would make these operations unusable.
  */
 final class ChecksumGate {
     private static final String PREFIX = "x-amz-checksum-";

@@ -7,7 +7,7 @@ import io.coffer.gateway.core.switches.Choices.ExtraHeaders;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 
-/** The headers that every S3 answer has, as {@code headers.extra} and {@code headers.server} shape them. */
+/** Adds the headers that every S3 response has, according to {@code headers.extra} and {@code headers.server}. */
 final class CommonHeaders {
     private static final int NO_CONTENT = 204;
     private static final int NOT_MODIFIED = 304;

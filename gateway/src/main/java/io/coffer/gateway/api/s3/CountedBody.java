@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request's body that knows how much of it was read. A short one can be read a second time, so that an operation that found its bucket
- * replaced can run again with the new one. Used by the request's own thread.
+ * Counts the bytes read from a request's body. A short body can be read again, so that an operation can be retried after its bucket
+ * was replaced. Used by the request's thread.
  */
 final class CountedBody implements RequestBody {
     /** The longest body that is kept, as it was sent. */
@@ -21,10 +21,10 @@ final class CountedBody implements RequestBody {
     /** When the last bytes came; 0 unless that is measured. */
     private long lastReadNanos;
 
-    /** What was read so far; null when the body isn't kept. */
+    /** The bytes read so far, or null if the body is not buffered. */
     private @Nullable ByteBuffer kept;
 
-    /** What is read again; null when there is nothing left of it. */
+    /** The bytes left to replay, or null if there are none. */
     private @Nullable ByteBuffer again;
 
     CountedBody(RequestBody body) {
@@ -39,12 +39,12 @@ final class CountedBody implements RequestBody {
         }
     }
 
-    /** Whether it can begin anew: its beginning is still there. */
+    /** Whether the body is still buffered from its start. */
     boolean canRewind() {
         return !touched || kept != null;
     }
 
-    /** Begins anew; returns false if it can't. */
+    /** Restarts the body, or returns false if that is not possible. */
     boolean rewind() {
         ByteBuffer read = kept;
         if (!canRewind()) {

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A document on its way in: refused as soon as it is longer than its operation takes, or than there is memory for. */
+/** Reads a document body, and refuses it as soon as it exceeds its operation's limit or the available memory. */
 final class DocumentBody implements ObjectBody {
     private final ObjectBody body;
     private final int maxBytes;

@@ -7,10 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Amazon's operations on subresources, and those that S3 dialects add: what isn't offered here, and so is answered 501 instead of
- * 405, because asking for it is no mistake.
- *
- * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/API_Operations.html">S3: operations</a>
+ * Lists the subresource operations of Amazon and of S3 dialects, so that a valid but unsupported one is answered with 501 instead of
+ * 405. @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/API_Operations.html">S3: operations</a>
  */
 final class KnownOperations {
     /** Kind of target, method, subresource, name. */

@@ -13,8 +13,8 @@ import io.coffer.gateway.core.switches.Switches;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of a request, collected for its answer, the logs and the metrics. It exists even when the request cannot be decoded. Nothing is
- * decided from it. Used by the request's own thread.
+ * Collects the facts about a request for its response, the logs and the metrics, even if the request cannot be decoded. No decision
+ * depends on it. Used by the request's thread.
  */
 final class Outcome {
     /** The operation's name while none was found. */

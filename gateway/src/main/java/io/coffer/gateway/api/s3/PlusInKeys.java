@@ -9,9 +9,9 @@ import java.io.IOException;
 import java.util.Set;
 
 /**
- * A plain plus in a path is a space, as at Amazon. Published links also have it for a plus, so a read that finds no key with the space is tried
- * again with the plus. The second attempt is authenticated and authorised from the start. A signature of version 4 covers the decoded path and
- * therefore reaches only the key that it was made for.
+ * Handles an unescaped plus in a path, which means a space, as at Amazon. Published links also use it for a plus, so a read that
+ * finds no key with the space is retried with the plus. The retry is authenticated and authorised again. A version 4 signature
+ * covers the decoded path, and so is valid for only one of the two keys.
  */
 final class PlusInKeys {
     /** A key that the sender may not read counts as missing; otherwise the answer would tell whether it exists. */

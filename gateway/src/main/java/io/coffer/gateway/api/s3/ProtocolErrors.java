@@ -11,7 +11,7 @@ import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.core.xml.ErrorDocument;
 import java.util.Map;
 
-/** What the HTTP server refuses by itself, in S3's words and with ids like every other answer. Thread-safe. */
+/** Renders the HTTP server's own refusals as S3 errors with request ids. Thread-safe. */
 public final class ProtocolErrors implements HttpErrorRenderer {
     private final RequestIds ids;
     private final SwitchSource source;

@@ -5,7 +5,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.Headers;
 
-/** Decodes a request's head. The host name may tell its bucket, its region and its tenant. */
+/** Decodes a request's head. The host name may determine the bucket, region and tenant. */
 public final class RequestParser {
     private final Hosts hosts;
 

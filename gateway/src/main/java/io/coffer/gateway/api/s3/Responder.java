@@ -16,7 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Sends what an operation answered, with the headers that every answer has. Thread-safe. */
+/** Sends an operation's response together with the common headers. Thread-safe. */
 final class Responder {
     private static final byte[] PROLOGUE =
             "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n".getBytes(StandardCharsets.US_ASCII);
@@ -30,9 +30,9 @@ final class Responder {
     }
 
     /**
-     * What was sent.
+     * Describes a response that was sent.
      *
-     * @param status of the answer; where the head went out before it was made, that of the answer all the same
+     * @param status the status of the final result, even if the head was sent before the result was known
      */
     record Sent(int status, long bytes) {}
 

@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds the one operation that a request means. The set of subresources in the query must be equal to a route's; its other
- * discriminators must be present; of several routes the most specific wins. Two routes that could match one request are refused when
- * the table is built, and what matches none is never given to another operation. Immutable.
+ * Finds the operation for a request. The query's set of subresources must equal the route's, the route's other discriminators must
+ * be present, and the most specific route wins. Ambiguous routes are refused when the table is built, and a request without a match
+ * never falls back to another operation. Immutable.
  */
 final class RouteTable {
     private final Map<Place, List<Entry>> entries = new HashMap<>();
@@ -99,7 +99,7 @@ final class RouteTable {
         return new Place(route.kind(), Set.copyOf(subresources));
     }
 
-    /** Of routes in one place: a request may satisfy both, and neither is more specific. */
+    /** Whether a request could satisfy both of two routes in the same table entry, with neither being more specific. */
     private static boolean areAmbiguous(Route a, Route b) {
         if (!a.method().equals(b.method())) {
             return false;

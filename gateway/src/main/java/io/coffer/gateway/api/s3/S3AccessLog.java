@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes answered S3 requests to the access logs of their buckets. A copy also appears in the log of its source, and each key of a request
- * that deletes many has a line of its own. Thread-safe.
+ * Reports answered S3 requests to the access logs of their buckets. A copy also appears in its source's log, and each key of a batch
+ * delete has its own line. Thread-safe.
  */
 final class S3AccessLog {
     private static final long UNKNOWN = LoggedRequest.UNKNOWN;
@@ -43,7 +43,7 @@ final class S3AccessLog {
     private final AccessCheck access;
 
     /**
-     * What is known of a request when its answer has been sent.
+     * Describes a request after its response was sent.
      *
      * @param turnAroundNanos measured only for buckets with logging
      */

@@ -24,8 +24,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which S3 requests the audit log hears of: refusals, and changes to buckets, to who may use them, and to what protects objects.
- * Any other request costs a few comparisons here. Thread-safe.
+ * Selects S3 requests for the audit log: refusals, and changes to buckets, their permissions and the protection of objects. Any
+ * other request costs only a few comparisons. Thread-safe.
  */
 final class S3Audit {
     private static final Set<String> ADMINISTRATIVE_ON_OBJECTS = Set.of("PutObjectAcl", "PutObjectLegalHold");

@@ -49,14 +49,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way of every S3 request: parse, authenticate, route, authorise, run the operation, send its answer. Before authentication, only a
- * bucket's CORS rules are revealed. Before authorisation, nothing of the body is read except the fields of a form. Everything that goes
- * wrong ends in one place. Thread-safe; each request runs on a virtual thread of its own.
+ * The pipeline of every S3 request: parse, authenticate, route, authorise, run the operation and send the response. Before
+ * authentication, only a bucket's CORS rules are revealed. Before authorisation, the body is not read, except for the fields of a
+ * form. All failures are handled in one place. Thread-safe; each request runs on its own virtual thread.
  */
 public final class S3Service implements ExchangeHandler {
     private static final Logger LOG = LoggerFactory.getLogger(S3Service.class);
 
-    /** What Amazon once allowed for names; names outside it never were buckets, and are told so. */
+    /** The longest bucket name that Amazon ever allowed. A name outside the old limits is reported as invalid. */
     private static final int MAX_NAME_LENGTH = 255;
 
     private static final int FIRST_SERVER_ERROR = 500;
@@ -86,7 +86,7 @@ public final class S3Service implements ExchangeHandler {
     private final Admission admission;
     private final BodyPolicies bodies;
 
-    /** What the pipeline stands on. */
+    /** The dependencies of the pipeline. */
     public record Parts(
             RequestIds ids,
             SenderCheck senders,
@@ -432,8 +432,8 @@ public final class S3Service implements ExchangeHandler {
     }
 
     /**
-     * Who asks for what isn't there, or wants something done with it, learns that only if it may list the bucket. For the source of a
-     * copy, which may be in another one, the copy has asked.
+     * A sender learns that a resource is missing only if it may list the bucket. A copy checks this itself for its source, which may
+     * be in another bucket.
      */
     private boolean mayBeTold(RequestException e, OperationSpec spec, AccessQuestion question) throws RequestException {
         boolean missing = e.error() == RequestError.NO_SUCH_KEY || e.error() == RequestError.NO_SUCH_VERSION;

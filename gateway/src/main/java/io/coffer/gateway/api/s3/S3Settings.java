@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How the S3 endpoint behaves.
+ * Configures the S3 endpoint.
  *
- * @param baseDomains what <code>{domain}</code> stands for in the templates of host names
- * @param maxInFlight requests worked on at once; the next one is told SlowDown
- * @param maxConnections of the listener, which are divided among tenants
- * @param slowInterval how long a document may take to be made before white space is sent to keep the client waiting, and between two
- *     such
- * @param corsOrigins the web sites that may use buckets without CORS rules, each with at most one {@code *}
+ * @param baseDomains the values of <code>{domain}</code> in host name templates
+ * @param maxInFlight the most concurrent requests; further ones get SlowDown
+ * @param maxConnections the listener's connection limit, which is divided among tenants
+ * @param slowInterval how long a response may take before white space is sent to keep the client waiting, and the interval at which
+ *     that repeats
+ * @param corsOrigins the origins that may use buckets without CORS rules, each with at most one {@code *}
  */
 public record S3Settings(
         List<String> baseDomains,

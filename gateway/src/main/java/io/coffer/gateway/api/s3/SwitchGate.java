@@ -15,8 +15,8 @@ import io.coffer.gateway.core.switches.Switches;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the switches that hold for a request, and refuses what they switch off. Only calls that set something are refused, so that a
- * feature that is off reads as unset, and what was set before can still be seen and removed. Thread-safe.
+ * Resolves the profile settings for a request, and refuses features that they disable. Only calls that set something are refused, so
+ * a disabled feature reads as unset, and an earlier configuration can still be read and removed. Thread-safe.
  */
 final class SwitchGate {
     private static final String LOCK_HEADER = "x-amz-bucket-object-lock-enabled";

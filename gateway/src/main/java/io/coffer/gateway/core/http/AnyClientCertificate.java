@@ -8,8 +8,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Lets a handshake succeed whichever certificate the client shows, since a client that signs its requests may have one that is meant for other
- * servers. The handshake still proves that the client holds the key. Whoever reads {@link ClientInfo#certificates} decides whether they are trusted.
+ * Accepts any client certificate in a handshake, because a client that signs its requests may present one that is meant for other
+ * servers. The handshake still proves that the client holds the key. Users of {@link ClientInfo#certificates} must decide whether to
+ * trust them.
  */
 final class AnyClientCertificate extends X509ExtendedTrustManager {
     private final List<X509Certificate> authorities;

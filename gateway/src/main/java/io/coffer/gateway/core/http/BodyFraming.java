@@ -3,7 +3,7 @@ package io.coffer.gateway.core.http;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/** Finds a request's body, and its end, in what the connection receives. Used by one event loop. */
+/** Extracts a request's body from the received bytes and finds its end. Used by one event loop. */
 sealed interface BodyFraming permits FixedLengthFraming, ChunkedFraming {
     static BodyFraming of(RequestHead head) {
         return head.length() < 0 ? new ChunkedFraming() : new FixedLengthFraming(head.length());

@@ -1,6 +1,6 @@
 package io.coffer.gateway.core.http;
 
-/** How far a client is with sending a request's body. Thread-safe, so that one request can make room by cutting another. */
+/** Reports a client's progress in sending a request's body. Thread-safe, so that one request can evict another to free resources. */
 public interface BodyTransfer {
     /** Whether the whole body has arrived, so that reading it never waits for the client. */
     boolean isComplete();

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Finds the certificates in a directory, laid out as the usual tools leave them. A pair of which one file is missing is listed too, so that
- * a server keeps the certificate that is just being replaced.
+ * Finds the certificates in a directory, in the layouts of the usual tools. An incomplete pair of files is listed too, so that a
+ * server keeps a certificate while it is being replaced.
  */
 public final class CertificateDirectory {
     /** Each costs some tens of kilobytes outside the heap, and is read every few seconds. */
@@ -71,7 +71,7 @@ public final class CertificateDirectory {
         }
     }
 
-    /** What can't be looked at is listed, so that reading it says why, and the other certificates are not held up. */
+    /** An inaccessible path is listed, so that reading it reports the cause without delaying the other certificates. */
     private static boolean mayExist(FileSystem files, String path) {
         try {
             return files.exists(path);

@@ -16,8 +16,8 @@ import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses a certificate for the host name that a client asks for. One that is valid comes before one that isn't, one that has the very name
- * before a wildcard, and then the one that ends last. Immutable.
+ * Chooses a certificate for the host name that a client asks for. It prefers a valid certificate, then an exact name to a wildcard,
+ * then the latest expiry. Immutable.
  */
 final class CertificateSelector {
     private final Loaded first;

@@ -23,12 +23,12 @@ final class Characters {
         return TOKEN[b & 0xff];
     }
 
-    /** What a header's value may hold between its ends: visible, space, tab, or not ASCII. */
+    /** Whether a byte may occur inside a header value: visible, space, tab or non-ASCII. */
     static boolean isFieldContent(byte b) {
         return b < 0 || b >= ' ' && b != 0x7f || b == '\t';
     }
 
-    /** What a request's target may hold: ASCII that can be seen. Anything else must come percent-encoded. */
+    /** Whether a byte may occur in a request target. All but visible ASCII must be percent-encoded. */
     static boolean isTarget(byte b) {
         return b > ' ' && b != 0x7f;
     }

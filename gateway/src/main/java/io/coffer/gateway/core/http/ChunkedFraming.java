@@ -5,11 +5,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A body in chunked transfer coding (RFC 9112, section 7.1): sizes in hexadecimal digits, extensions ignored but held to be
- * visible text, CRLF line ends only.
+ * Decodes chunked transfer coding (RFC 9112, section 7.1). Sizes are hexadecimal, extensions must be visible text and are ignored,
+ * and lines must end in CRLF.
  */
 final class ChunkedFraming implements BodyFraming {
-    /** A size and whatever extensions; nobody sends any. */
+    /** The limit for a chunk size and its extensions, which clients do not send in practice. */
     private static final int MAX_SIZE_LINE_BYTES = 256;
 
     private static final int MAX_SIZE_DIGITS = 15;

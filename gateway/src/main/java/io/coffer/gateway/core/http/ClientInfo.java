@@ -10,13 +10,14 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client of a connection, behind whatever load balancer has told of it.
+ * Describes the client of a connection. Behind a trusted load balancer, this is the original client.
  *
  * @param address the socket's peer, or the client that a configured load balancer or proxy has named
- * @param tls the version of TLS that it uses, as policies write it ({@code 1.3}); null when it uses none, and empty when a proxy has ended it without
- *     telling the version
- * @param certificates what the client has shown if it was asked, its own first; it holds that one's key, but nobody has checked who issued it
- * @param cipher the cipher suite; empty unless this server has ended the client's TLS
+ * @param tls the TLS version as policies write it ({@code 1.3}); null without TLS, and empty if a proxy has terminated TLS without
+ *     naming the version
+ * @param certificates the client's chain if one was requested, its own certificate first; the client holds that key, but the issuer
+ *     is unchecked
+ * @param cipher the cipher suite; empty unless this server terminates the client's TLS
  */
 public record ClientInfo(
         InetSocketAddress address, @Nullable String tls, List<X509Certificate> certificates, String cipher) {
@@ -38,7 +39,7 @@ public record ClientInfo(
         return tls != null;
     }
 
-    /** Of a connection that has sent its first request: nothing of this changes any more. */
+    /** Describes a connection after its first request, when these values no longer change. */
     static ClientInfo of(Channel channel) {
         ProxyHeader.Client client = ProxyHeader.client(channel);
         if (client == null) {

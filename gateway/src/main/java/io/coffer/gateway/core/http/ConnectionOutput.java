@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The sending side of a connection: responses in as few system calls as they need, and the ways to end. Used by its event loop. */
+/** Writes responses to a connection in as few system calls as possible, and closes it. Used by its event loop. */
 final class ConnectionOutput {
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] CLOSE = "Connection: close\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -106,7 +106,7 @@ final class ConnectionOutput {
         }
     }
 
-    /** What lies in a file is sent by the kernel without a copy, unless it has to be encrypted. */
+    /** The kernel sends file regions without a copy, unless they have to be encrypted. */
     private ChannelFuture write(OutboundPiece piece) {
         FileRegion region = piece.region();
         if (region == null

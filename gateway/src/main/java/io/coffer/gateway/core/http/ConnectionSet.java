@@ -17,7 +17,7 @@ final class ConnectionSet {
     /** Read with every answer. */
     private volatile boolean retiring;
 
-    /** Returns whether the server is going down: then the connection must end by itself. */
+    /** Returns whether the server is shutting down, in which case the connection must close itself. */
     boolean add(HttpConnection connection) {
         lock.lock();
         try {

@@ -1,8 +1,8 @@
 package io.coffer.gateway.core.http;
 
 /**
- * What a connection's event loop knows of the exchange under way: how much of the request's body has come, whether its answer has begun,
- * and what has to become of the connection behind it.
+ * Holds the event loop's state of the running exchange: how much of the body has arrived, whether the response has begun, and
+ * whether the connection stays open afterwards.
  */
 final class CurrentExchange {
     private final HttpExchange exchange;

@@ -13,11 +13,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a request's thread write to its connection's socket, past the event loop. The bytes that it has just read and verified are still in
- * its processor's cache, and no other thread has to be woken for them (decision 0027). The caller sees to it that the event loop has nothing
+ * Lets a request's thread write to the socket directly, bypassing the event loop. The bytes that it has just verified are still in
+ * its processor's cache, and no other thread has to be woken (decision 0027). The caller ensures that the event loop has nothing
  * left to send. Thread-safe.
  *
- * <p>It has a descriptor of its own. Netty may close its descriptor at any moment, and the number may then belong to another client.
+ * <p>It uses its own file descriptor, because Netty may close the original at any moment and the number may then belong to another
+ * client.
  */
 final class DirectWrites {
     private static final Logger LOG = LoggerFactory.getLogger(DirectWrites.class);
@@ -33,10 +34,10 @@ final class DirectWrites {
     }
 
     /**
-     * Called by the channel's event loop. What it returns is closed together with the channel.
+     * Must be called on the channel's event loop. The result is closed together with the channel.
      *
-     * @param sent is told how many bytes each write has sent
-     * @return null where all bytes have to go through the event loop, as with TLS
+     * @param sent receives the number of bytes of each write
+     * @return null if all bytes must go through the event loop, as with TLS
      */
     static @Nullable DirectWrites open(Channel channel, IntConsumer sent) {
         if (!(channel instanceof EpollSocketChannel epoll)

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A response's head in bytes, but for what only the event loop knows: Connection, Date, and the empty line. */
+/** An encoded response head. The event loop adds Connection, Date and the final empty line. */
 final class EncodedHead {
     private final byte[] bytes;
     private final int size;

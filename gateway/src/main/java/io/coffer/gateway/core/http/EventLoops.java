@@ -7,8 +7,8 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads that read and write a process' sockets. Servers and clients may have them in common: what one hands to another on the same
- * thread wakes nobody. Nothing may block them. Thread-safe.
+ * The threads that read and write a process's sockets. Servers and clients may share them, so that a handover on the same thread
+ * needs no wake-up. They must never block. Thread-safe.
  */
 public final class EventLoops implements AutoCloseable {
     /** How long what is being done may take when they are closed. */

@@ -2,7 +2,7 @@ package io.coffer.gateway.core.http;
 
 import java.nio.charset.StandardCharsets;
 
-/** Reads header and trailer lines, strictly: what one server takes for a header, none may take for something else. */
+/** Parses header and trailer lines strictly, so that no two servers can interpret a line differently. */
 final class FieldLines {
     private FieldLines() {}
 

@@ -3,7 +3,7 @@ package io.coffer.gateway.core.http;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/** A body of as many bytes as Content-Length says. */
+/** Reads a body whose length is given by Content-Length. */
 final class FixedLengthFraming implements BodyFraming {
     private long remaining;
 

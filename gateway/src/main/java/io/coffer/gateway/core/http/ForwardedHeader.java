@@ -6,10 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The headers in which proxies name their clients. They are read from their end, so a quote that a visitor leaves open
- * can't swallow what a proxy appends, and what a proxy quotes of the visitor, such as the host, can't name an address.
- *
- * @see <a href="https://www.rfc-editor.org/rfc/rfc7239">RFC 7239: Forwarded HTTP Extension</a>
+ * Parses the headers in which proxies name their clients. They are read from the end, so a client's unclosed quote cannot swallow a
+ * proxy's entry, and client text that a proxy quotes, such as the host, cannot supply an address. @see <a
+ * href="https://www.rfc-editor.org/rfc/rfc7239">RFC 7239: Forwarded HTTP Extension</a>
  */
 public enum ForwardedHeader {
     /** {@code X-Forwarded-For}, with the scheme in {@code X-Forwarded-Proto}. */
@@ -24,7 +23,7 @@ public enum ForwardedHeader {
     /** Proxies in a row that are looked at, counted from the nearest. */
     private static final int MAX_HOPS = 16;
 
-    /** What one proxy says of its client; each part is null where it says nothing. */
+    /** One proxy's description of its client. Absent parts are null. */
     record Hop(@Nullable InetAddress address, @Nullable String scheme) {}
 
     /** In the order of the header: the nearest proxy's comes last. */

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The proxies that say in headers whose requests they pass on. A request from one of them gets the visitor as its {@link ClientInfo}; the same
- * headers from anybody else are ignored.
+ * The trusted proxies. For a request from one of them, the forwarding headers determine the {@link ClientInfo}. The same headers
+ * from other senders are ignored.
  *
  * @param header the one that the proxies write; the other one they would pass on as the visitor has made it up
  */

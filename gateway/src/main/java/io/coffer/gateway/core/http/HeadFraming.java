@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a head says about where its body ends and what becomes of the connection. On any doubt the request is refused: two
- * servers that find different ends see different requests.
+ * Determines from a request head where the body ends and whether the connection stays open. An ambiguous request is refused, because
+ * two servers that disagree on its end would see different requests.
  */
 final class HeadFraming {
     private static final int MAX_LENGTH_DIGITS = 18;

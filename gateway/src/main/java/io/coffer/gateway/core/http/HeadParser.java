@@ -8,9 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects and parses one request head after another, strictly (RFC 9112): CRLF line ends only, no folding, no white space
- * before a colon, one framing header. Refuses as soon as the bytes can't become a head any more, without waiting for its end.
- * Netty's decoder isn't used because it forgives some of these, and reads on into the next request. Used by one event loop.
+ * Collects and parses request heads strictly (RFC 9112): only CRLF line ends, no folding, no white space before a colon, and one
+ * framing header. It refuses a head at the first invalid byte, without waiting for the end. Netty's decoder is not used because it
+ * tolerates some of these errors and reads ahead into the next request. Used by one event loop.
  */
 final class HeadParser {
     private static final int INITIAL_BYTES = 1024;
@@ -41,7 +41,7 @@ final class HeadParser {
         this.limits = limits;
     }
 
-    /** Whether a head has begun. The empty lines that may come before one are none: nobody waits for an answer to them. */
+    /** Whether a head has begun. Leading empty lines do not count, because they need no response. */
     boolean started() {
         return size > 2 * leadingEmptyLines;
     }
@@ -51,7 +51,7 @@ final class HeadParser {
         ProxyHeader.explain(peer, bytes, size);
     }
 
-    /** Takes bytes up to the head's end, and returns the head once it is whole; then begins anew. */
+    /** Consumes bytes up to the end of the head, returns the head once it is complete, and then resets. */
     @Nullable
     RequestHead parse(ByteBuf in) throws HttpFaultException {
         while (in.isReadable()) {

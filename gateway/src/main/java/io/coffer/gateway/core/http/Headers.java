@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Header lines in the order they were sent; names are compared without regard to case. Immutable. */
+/** Header lines in the order in which they were sent. Names are case-insensitive. Immutable. */
 public final class Headers implements Iterable<Header> {
     public static final Headers EMPTY = new Headers(List.of());
 

@@ -16,11 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection: requests and their answers strictly one after the other. Everything runs on the connection's event
- * loop, except {@link #execute}, {@link #context}, {@link #direct}, {@link #evict} and what {@link InboundBody.Source} asks for.
+ * Serves one client's connection, strictly one request after another. Everything runs on its event loop, except {@link #execute},
+ * {@link #context}, {@link #direct}, {@link #evict} and the methods of {@link InboundBody.Source}.
  *
- * <p>Invariants: at most one exchange at a time; the next head is parsed only when the exchange is over, its body off the wire,
- * and the client has taken enough of the answers; nothing is received that there is no allowance for.
+ * <p>Invariants: at most one exchange runs at a time. The next head is parsed only when the exchange has ended, its body is
+ * consumed, and the client has read enough of the responses. Nothing is received beyond the connection's memory allowance.
  */
 final class HttpConnection extends ChannelInboundHandlerAdapter implements InboundBody.Source {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
@@ -28,10 +28,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Inbou
     /** Buffers that were filled less than a quarter are replaced by smaller ones while they wait. */
     private static final int MIN_SPARSE_BYTES = 4096;
 
-    /**
-     * The most that is kept of what comes behind the current request: two reads. Netty reads on by itself once the client has
-     * closed its side.
-     */
+    /** The limit for bytes buffered beyond the current request: two reads. Netty keeps reading after a client has closed its side. */
     private static final int MAX_PENDING_BYTES = 256 * 1024;
 
     /** While the server goes down, how long a client gets to take the last answer and close. */

@@ -3,7 +3,7 @@ package io.coffer.gateway.core.http;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Says in the words of the protocol above why the server refuses a request. Called on event loops: must not block. */
+/** Renders the HTTP server's own refusals in the format of the application protocol. It runs on event loops and must not block. */
 @FunctionalInterface
 public interface HttpErrorRenderer {
     /** Says it in a line of plain text. */

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One request on one connection. {@link #run} is the handler's thread; the connection's event loop sends what it produces.
- * The exchange is over when the handler has returned and the response has been handed to the network.
+ * Carries one request and its response. {@link #run} executes on the handler's thread, and the connection's event loop sends the
+ * output. The exchange ends when the handler has returned and the response has been handed to the network.
  */
 final class HttpExchange implements Exchange, Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpExchange.class);
@@ -27,7 +27,7 @@ final class HttpExchange implements Exchange, Runnable {
     private boolean answered;
     private @Nullable OutboundSink sink;
 
-    /** The handler, and the response's way to the network; whoever ends last ends the exchange. */
+    /** Counts the handler and the sending of the response. The last of the two to finish ends the exchange. */
     private final AtomicInteger parts = new AtomicInteger(2);
 
     /** The event loop only. */

@@ -1,6 +1,9 @@
 package io.coffer.gateway.core.http;
 
-/** Why the server answers a request itself: it isn't one, or there is no room for it. The connection is closed behind it. */
+/**
+ * The reasons for which the server itself refuses a request, because it is malformed or exceeds a limit. The connection is then
+ * closed.
+ */
 public enum HttpFault {
     MALFORMED(400, "An error occurred when parsing the HTTP request."),
     MALFORMED_TARGET(400, "Couldn't parse the specified URI."),

@@ -3,7 +3,7 @@ package io.coffer.gateway.core.http;
 import java.time.Duration;
 
 /**
- * What a client may make the server hold, and how long it may take. Everything past these is refused or closed.
+ * Limits the memory and time that a client may consume. Exceeding a limit refuses the request or closes the connection.
  *
  * @param maxConnections open at once; a further one replaces the longest idle one, and is told 503 and closed if none is idle
  * @param idle how long a connection may wait between two requests
@@ -47,12 +47,12 @@ public record HttpLimits(int maxConnections, Duration idle, Head head, Body body
             Leftover leftover) {}
 
     /**
-     * What becomes of a body that its handler didn't read.
+     * The limits for a body that its handler did not read.
      *
-     * @param drainBytes the most that is read and thrown away to keep the connection
-     * @param drainTimeout the longest that may take
-     * @param lingerTimeout how long a connection that ends in the middle of a body is read on, so that the client sees the
-     *     answer instead of a reset
+     * @param drainBytes the most bytes that are read and discarded to keep the connection open
+     * @param drainTimeout the time limit for that
+     * @param lingerTimeout how long to keep reading a connection that is closed in the middle of a body, so that the client sees the
+     *     response instead of a reset
      */
     public record Leftover(long drainBytes, Duration drainTimeout, Duration lingerTimeout) {}
 

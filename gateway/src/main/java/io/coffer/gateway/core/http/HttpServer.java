@@ -298,7 +298,7 @@ public final class HttpServer implements AutoCloseable {
                         > BODIES_PER_NETWORK_BYTES * limits.body().bytesTotal();
     }
 
-    /** Of the first port. */
+    /** Returns the address of the first port. */
     public InetSocketAddress address() {
         return ports.getFirst().address();
     }

@@ -10,9 +10,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request's body between the event loop, which offers what it receives, and the handler's thread, which reads. What is held
- * is bounded by the event loop, which stops receiving at the allowance and is woken at half of it. The event loop also ends waits that
- * last too long: a timed wait of a virtual thread would wake a thread of the JDK's when it begins, and again when it is over.
+ * Passes a request's body from the event loop to the handler's thread. The event loop bounds the buffered bytes: it stops receiving
+ * at the allowance and resumes at half of it. It also times out the handler's waits, because a timed wait of a virtual thread would
+ * wake a JDK thread twice.
  */
 final class InboundBody implements RequestBody, BodyTransfer {
     /** A client that sends at least this fast is never slow: a thousand of them keep a gateway busy. */
@@ -21,7 +21,7 @@ final class InboundBody implements RequestBody, BodyTransfer {
     /** A client is slow once it is this far behind that rate. It is longer than a round trip with a retransmission. */
     private static final long SLOW_LAG_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** What the connection does for its body, whatever the thread. */
+    /** The connection's services for its body, which any thread may call. */
     interface Source {
         /** The handler wants the first byte: the client, which waits for that, must be told to go on. */
         void firstRead();

@@ -3,10 +3,7 @@ package io.coffer.gateway.core.http;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Shares the memory for request bodies that wait for their handlers among the connections: few get much each, many get little.
- * Thread-safe.
- */
+/** Divides the memory for buffered request bodies among the connections: the more connections, the less each gets. Thread-safe. */
 final class InboundBudget {
     /** Enough to make progress; two buffers of a socket read. */
     private static final int MIN_ALLOWANCE_BYTES = 16 * 1024;
@@ -49,9 +46,7 @@ final class InboundBudget {
         return Math.clamp(Math.min(share, free) / SHARED_PART, MIN_ALLOWANCE_BYTES, limits.bytesPerConnection());
     }
 
-    /**
-     * Whether nobody may hold more: Netty reads on by itself when a client has closed its side, whatever the allowance.
-     */
+    /** Whether the total budget is used up. Netty keeps reading after a client has closed its side, regardless of the allowance. */
     boolean exhausted() {
         return held.get() > limits.bytesTotal();
     }

@@ -14,7 +14,7 @@ import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a private key is that of a certificate. TLS libraries take others, too, and then fail with every client. */
+/** Checks that a private key belongs to a certificate. TLS libraries accept a wrong key and then fail every handshake. */
 final class KeyMatch {
     private KeyMatch() {}
 

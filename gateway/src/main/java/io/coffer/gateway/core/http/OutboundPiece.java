@@ -12,10 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A run of bytes on its way to the network: made by the handler's thread, then the event loop's. Tells its sink when the
- * network has taken the bytes, or never will.
- */
+/** Bytes that the handler's thread hands to the event loop for sending. The piece notifies its sink when the write succeeds or fails. */
 final class OutboundPiece implements ChannelFutureListener {
     private final ByteBuffer bytes;
     private final int length;
@@ -43,7 +40,7 @@ final class OutboundPiece implements ChannelFutureListener {
         this.sink = sink;
     }
 
-    /** Bytes nobody will change and nobody waits for. */
+    /** Wraps bytes that never change and need no notification. */
     static OutboundPiece of(byte[] bytes) {
         return new OutboundPiece(ByteBuffer.wrap(bytes), null, null);
     }

@@ -3,7 +3,7 @@ package io.coffer.gateway.core.http;
 import io.netty.channel.ChannelOutboundBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Finds clients that take their answers slower than the least rate: those to be cut when memory is short. */
+/** Finds clients that read their responses below the minimum rate. They are disconnected when memory is short. */
 final class OutboundProgress {
     private final HttpLimits.Response limits;
     private final double minBytesPerWindow;

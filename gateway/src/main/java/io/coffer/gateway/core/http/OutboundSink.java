@@ -13,11 +13,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response's body on its way from the handler's thread to the event loop. The head waits for the first bytes. At most
- * {@code bytesPerConnection} are handed over before the network has taken them; then the writer waits, until the client takes
- * more or the event loop closes the connection because it doesn't.
+ * Passes a response's body from the handler's thread to the event loop. The head is sent with the first bytes. At most
+ * {@code bytesPerConnection} may be unsent; then the writer blocks until the client reads more or the event loop closes the stalled
+ * connection.
  *
- * <p>After the first piece, long ones go from the handler's thread to the socket as far as it takes them: see {@link DirectWrites}.
+ * <p>After the first piece, long pieces are written to the socket directly as far as it accepts them: see {@link DirectWrites}.
  */
 final class OutboundSink implements ResponseSink {
     /** Small writes are put together up to this. */
@@ -88,10 +88,10 @@ final class OutboundSink implements ResponseSink {
     }
 
     /**
-     * Writes a long piece to the socket from this thread, once the event loop has sent all that it was given. What the socket does not take
-     * at once remains in the buffer, for the event loop.
+     * Writes a long piece to the socket from this thread, once the event loop has nothing left to send. Bytes that the socket does
+     * not accept at once remain in the buffer for the event loop.
      *
-     * @return whether all of it was sent
+     * @return whether all bytes were sent
      */
     private boolean sendDirectly(ByteBuffer bytes) throws IOException {
         DirectWrites direct = direct();

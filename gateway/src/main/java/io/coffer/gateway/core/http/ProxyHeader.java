@@ -24,16 +24,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a load balancer says of its client before the first byte of a connection, in the PROXY protocol. It is believed from configured
- * addresses alone, which must send it; from all others it is no HTTP, and refused as that.
- *
- * @see <a href="https://www.haproxy.org/download/3.2/doc/proxy-protocol.txt">The PROXY protocol, versions 1 and 2</a>
+ * Parses the PROXY protocol header, in which a load balancer names its client at the start of a connection. Configured addresses
+ * must send it. From any other address it is refused as malformed HTTP. @see <a
+ * href="https://www.haproxy.org/download/3.2/doc/proxy-protocol.txt">The PROXY protocol, versions 1 and 2</a>
  */
 final class ProxyHeader extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(ProxyHeader.class);
     private static final AttributeKey<Client> CLIENT = AttributeKey.valueOf(ProxyHeader.class, "client");
 
-    /** Between warnings: anybody can send headers that are refused. */
+    /** The minimum interval between warnings, because any client can send invalid headers. */
     private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final AtomicLong NEXT_WARNING_NANOS = new AtomicLong(System.nanoTime());

@@ -6,7 +6,7 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.util.UncheckedBooleanSupplier;
 
-/** How large a buffer the next read of a socket gets: by what the last ones filled, and never more than the budget's share. */
+/** Sizes the buffer for a socket's next read from the previous reads, up to the connection's share of the budget. */
 final class ReadSizer implements RecvByteBufAllocator {
     private static final int MIN_BYTES = 2 * 1024;
 

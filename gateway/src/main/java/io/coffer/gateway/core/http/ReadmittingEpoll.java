@@ -10,9 +10,9 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollIoOps;
 
 /**
- * Netty's epoll, for sockets that had nothing to wait for once. Netty (4.2.13 to 4.2.20 at least) takes such a socket out of epoll
- * but doesn't put it in again: the next wait fails, and the connection with it. That is how a client that has closed its side
- * would lose every answer that doesn't fit into the socket's buffer. Here the socket is registered anew.
+ * Works around a defect of Netty's epoll (at least 4.2.13 to 4.2.20). Netty removes a socket that waits for no events from epoll and
+ * never adds it back, so the next wait fails and closes the connection. A client that has closed its side would thus lose every
+ * response that exceeds the socket's buffer. This class registers the socket again.
  */
 final class ReadmittingEpoll implements IoHandler {
     private final IoHandler epoll;

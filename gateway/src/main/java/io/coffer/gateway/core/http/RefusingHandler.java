@@ -7,8 +7,8 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells one connection too many that there is no room, without looking at what it sends; that is taken off the wire for a
- * moment, because it would reset the connection, and the reset can overtake the answer.
+ * Refuses a connection beyond the limit without parsing its request. It discards incoming bytes for a moment, because unread bytes
+ * would reset the connection, and the reset can overtake the response.
  */
 final class RefusingHandler extends ChannelInboundHandlerAdapter {
     private static final long LINGER_MILLIS = 1000;

@@ -2,11 +2,11 @@ package io.coffer.gateway.core.http;
 
 import java.io.IOException;
 
-/** A request's body that can't be read to its end. */
+/** Signals that a request's body cannot be read to its end. */
 public final class RequestBodyException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** What went wrong. */
+    /** The cause of the failure. */
     public enum Reason {
         /** The connection ended before the body did. */
         INCOMPLETE,

@@ -1,8 +1,8 @@
 package io.coffer.gateway.core.http;
 
 /**
- * A request's first line and headers, as they were on the wire. Header values have one character per byte (ISO 8859-1), so that
- * nothing is lost of what isn't ASCII; the same holds for the values of a response.
+ * A request's first line and headers as received. Header values, also those of responses, have one character per byte (ISO 8859-1),
+ * so non-ASCII bytes are preserved.
  *
  * @param target origin form in visible ASCII, percent-encoding untouched ({@code /bucket/key?versionId=x})
  * @param minorVersion of HTTP/1: 0 or 1

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * Starts the requests that an event loop found in one round together, at the round's end: one wake of another thread for all of them, where
- * each by itself would wake one and, on a busy machine, take the processor from the loop. Thread-safe.
+ * Starts all requests from one iteration of an event loop together, at its end. That costs one wake-up of another thread instead of
+ * one for each request, each of which could preempt the loop on a busy machine. Thread-safe.
  */
 final class RequestStarts {
     private final Executor threads;

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.LongSupplier;
 
-/** A response's body while it is being sent. Used by the request's own thread; blocks while the client is slow. */
+/** Accepts a response's body for sending, and blocks while the client is slow. Used by the request's thread. */
 public interface ResponseSink extends AutoCloseable {
     /** Up to so many bytes are copied on their way to the network. */
     int COPIED_BYTES = 32 * 1024;

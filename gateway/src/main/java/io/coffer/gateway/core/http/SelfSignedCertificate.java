@@ -29,7 +29,7 @@ import org.bouncycastle.util.IPAddress;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 
-/** A certificate that nobody vouches for but its owner: what HTTPS starts with when none was given. */
+/** Creates the self-signed certificate that HTTPS uses when none is configured. */
 final class SelfSignedCertificate {
     private static final Duration BACKDATED = Duration.ofDays(1);
 
@@ -73,7 +73,7 @@ final class SelfSignedCertificate {
         }
     }
 
-    /** Whether it was made here: it vouches for itself, and for nobody else. */
+    /** Whether the certificate is self-signed and is not an authority, like those that this class creates. */
     static boolean isOne(X509Certificate certificate) {
         return certificate.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())
                 && certificate.getBasicConstraints() < 0;

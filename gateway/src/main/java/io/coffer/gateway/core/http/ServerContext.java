@@ -1,7 +1,7 @@
 package io.coffer.gateway.core.http;
 
 /**
- * What a server's connections share.
+ * Holds the state that a server's connections share.
  *
  * @param requests runs one request each on a thread that may block
  * @param eventLoops how many threads read and write the sockets

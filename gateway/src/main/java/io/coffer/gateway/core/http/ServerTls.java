@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificates that a server shows to new connections. A renewed one takes its place without a restart; one that can't be used, such as a
- * certificate whose key isn't there yet, is left aside until it can. Thread-safe.
+ * Provides the certificates for new connections, and picks up renewed ones without a restart. An unusable certificate, such as one
+ * whose key is still missing, is ignored until it becomes usable. Thread-safe.
  */
 final class ServerTls implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
@@ -35,7 +35,7 @@ final class ServerTls implements AutoCloseable {
     /** A client's first message has some two kilobytes. It is kept whole until the host name is found in it. */
     private static final int MAX_HELLO_BYTES = 32 * 1024;
 
-    /** When nobody has renewed a certificate by then, somebody should know. */
+    /** How long before a certificate's expiry the operator is warned. */
     private static final Duration WARNING = Duration.ofDays(14);
 
     private final String server;
@@ -52,7 +52,7 @@ final class ServerTls implements AutoCloseable {
     /** Those that the last look has replaced, which a connection may just be taking. */
     private final List<SslContext> former = new ArrayList<>();
 
-    /** What was last said to be wrong, by what it is about. */
+    /** The last problem that was logged for each subject. */
     private final Map<String, String> complaints = new HashMap<>();
 
     private final Set<String> failing = new HashSet<>();
@@ -69,7 +69,7 @@ final class ServerTls implements AutoCloseable {
         this.shown = new CertificateSelector(first, others(Map.of()), clock.instant());
     }
 
-    /** What speaks TLS on a new connection. */
+    /** Returns the TLS handler for a new connection. */
     ChannelHandler newHandler(Channel channel) {
         CertificateSelector now = shown;
         if (now.others().isEmpty()) {

@@ -50,7 +50,7 @@ public final class TlsIdentity implements TlsSource {
     /** How a certificate begins in PEM. */
     private static final Pattern BEGINNING = Pattern.compile("-----BEGIN [A-Z0-9 ]*CERTIFICATE-----");
 
-    /** Before the end of a certificate that nobody but the server renews. Clients that trust it alone need the next one. */
+    /** How long before its expiry the server renews its own certificate. Clients that trust only this one need the new one. */
     private static final Duration RENEWED_BEFORE = Duration.ofDays(60);
 
     private final byte[] certificates;

@@ -3,10 +3,10 @@ package io.coffer.gateway.core.http;
 import java.io.IOException;
 import java.util.List;
 
-/** Where a server finds its certificate and key. It is asked again now and then, as they may have been renewed. */
+/** Supplies a server's certificate and key. It is polled, because they may be renewed. */
 @FunctionalInterface
 public interface TlsSource {
-    /** What clients are shown unless another certificate is for the host name that they ask for. */
+    /** Returns the default certificate, used unless another one matches the requested host name. */
     TlsIdentity identity() throws IOException;
 
     /** The other certificates. If this fails, the server keeps those that it has. */

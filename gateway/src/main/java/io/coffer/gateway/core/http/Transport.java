@@ -10,7 +10,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 
-/** How sockets are waited for: epoll where its native library loads, else the JDK's selector. */
+/** Selects the socket transport: epoll if its native library loads, and otherwise the JDK's selector. */
 record Transport(
         String name, IoHandlerFactory io, Class<? extends Channel> client, Class<? extends ServerChannel> server) {
     static Transport best() {

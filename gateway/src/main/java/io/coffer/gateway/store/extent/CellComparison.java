@@ -8,7 +8,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Compares the cells that the chunks of one extent have at the same offset. Pure, but for a buffer of its own; used by one thread. */
+/** Compares the cells that the chunks of one extent hold at the same offset. Its only state is a scratch buffer. Used by one thread. */
 public final class CellComparison {
     private final ProtectionScheme scheme;
     private final long extentLength;

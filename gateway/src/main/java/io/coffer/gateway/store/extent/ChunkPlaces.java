@@ -9,7 +9,7 @@ import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MemberHealth;
 
 /**
- * What readers and writers of chunks stand on.
+ * Holds the dependencies that chunk readers and writers share.
  *
  * @param location of this gateway, {@code site/rack/host}; empty when all nodes are as near
  */

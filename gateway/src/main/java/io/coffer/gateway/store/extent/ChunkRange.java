@@ -5,7 +5,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
 import io.coffer.gateway.store.placement.ReadOrder;
 
-/** Bytes of an extent, or of its chunks, that are to be read. For whole copies the two are the same. */
+/** A byte range to read from an extent or from its chunks. For a replicated extent the two are the same. */
 record ChunkRange(Volume volume, ExtentId extent, long position, int length) {
     ChunkAddress chunk(ReadOrder.Copy copy) {
         return new ChunkAddress(copy.place().disk(), volume.id(), volume.epoch(), extent, copy.index());

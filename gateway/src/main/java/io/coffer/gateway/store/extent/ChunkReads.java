@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the readers of copies and of codes share: reads of single chunks, and what is learnt from those that fail. Thread-safe. */
+/**
+ * Reads single chunks for {@link CopyReader} and {@link CodedReader}, and reports failed reads to member health and repair.
+ * Thread-safe.
+ */
 final class ChunkReads {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkReads.class);
 

@@ -24,11 +24,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads ranges of erasure-coded extents. Each cell is read from the member that has it. A cell that is missing, damaged or late is rebuilt
- * from the same range of as many other chunks as the code has data chunks. Thread-safe.
+ * Reads ranges of erasure-coded extents. Each cell is read from the member that stores it. A missing, damaged or late cell is
+ * reconstructed from the same range of as many other chunks as the code has data chunks. Thread-safe.
  *
- * <p>No reader waits for a buffer while it holds one of the same pool, so readers can't wait for one another in a circle: a download's buffer
- * comes first, and those of a rebuild are taken all at once.
+ * <p>Readers cannot deadlock, because none waits for a buffer while holding one from the same pool: the download buffer is acquired
+ * first, and the buffers for a reconstruction are acquired all at once.
  */
 final class CodedReader {
     /** Buffers for the sources of rebuilds, 32 MiB: further rebuilds wait for their turn. */

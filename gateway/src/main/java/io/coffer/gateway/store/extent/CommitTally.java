@@ -8,7 +8,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the members that have answered a commit. Any thread counts. One thread waits, and is woken only when its wait is over. */
+/** Counts the members that have answered a commit. Any thread may count. One thread waits, and is woken only when its condition holds. */
 final class CommitTally {
     private int pending;
     private int succeeded;

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads ranges of replicated extents from whichever copy is whole. Copies of other nodes are hedged: when one takes longer than most reads
- * did lately, the next is asked too. Thread-safe.
+ * Reads ranges of replicated extents from any intact replica. Remote reads are hedged: when one takes longer than most recent reads,
+ * the next replica is asked too. Thread-safe.
  */
 final class CopyReader {
     private final ChunkReads reads;

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The kinds of volume that an extent may go to.
+ * The kinds of volume that may store an extent.
  *
  * @param kind the one that its policy asks for
  * @param standIn the one that keeps it as copies while no volume of that kind takes it; null if there is no such way out
@@ -17,7 +17,7 @@ record Destination(VolumeKind kind, @Nullable VolumeKind standIn) {
         return new Destination(kind, policy.standInFor(kind).orElse(null));
     }
 
-    /** Whether the stand-in tolerates fewer failures than the code, or may be spread over narrower domains. */
+    /** Whether the temporary replicas tolerate fewer failures than the code, or may be spread over narrower failure domains. */
     boolean hasWeakerStandIn() {
         return standIn != null
                 && (standIn.scheme().losses() < kind.scheme().losses() || standIn.across() != kind.across());

@@ -27,12 +27,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** Opens extents in the volumes that take them, and settles those that a member missed. Thread-safe. */
+/** Opens new extents in volumes that accept them, and records the members that missed a write. Thread-safe. */
 public final class ExtentPlacer {
     /** How many volumes an extent tries before the client is told to come back. */
     static final int MAX_VOLUMES_TRIED = 4;
 
-    /** Of these, how many are coded before copies are tried, where those may stand in. */
+    /** The number of those volumes that are erasure-coded, where temporary replication is allowed as a fallback. */
     private static final int MAX_CODED_TRIED = 2;
 
     /** Cells of parity that is being computed, 64 MiB. Slow uploads may hold them all; further extents are kept as copies meanwhile. */
@@ -150,7 +150,7 @@ public final class ExtentPlacer {
                         + (isFull ? ": disks are full or read-only" : ""));
     }
 
-    /** Whether a volume would keep the extent as a weaker stand-in, which cannot be coded until somebody makes room. */
+    /** Whether a volume would replicate the extent with weaker protection, until space is freed to encode it. */
     private boolean lowersProtection(Destination destination, Volume volume) throws RequestException {
         return volume.scheme() instanceof ProtectionScheme.Replicated
                 && destination.hasWeakerStandIn()
@@ -175,8 +175,8 @@ public final class ExtentPlacer {
     }
 
     /**
-     * A stand-in that tolerates as many failures comes before a code with a chunk that repair has no disk for. Members that this gateway found
-     * not to work are avoided; if that leaves no volume, the gateway itself was probably cut off.
+     * Prefers temporary replicas that tolerate as many failures to a code with a chunk that repair has no disk for. Avoids members
+     * that this gateway has seen fail. If that leaves no volume, the gateway itself was probably cut off.
      */
     private Optional<Volume> chooseAny(Destination destination, List<VolumeKind> kinds, Set<VolumeId> refused)
             throws RequestException {
@@ -240,7 +240,7 @@ public final class ExtentPlacer {
         return current.choose(new VolumePlacement.Request(policy, refused, avoided, wholeOnly), turn, clock.millis());
     }
 
-    /** A new id for the extent that takes the place of a stand-in. */
+    /** Returns a new id for the coded extent that replaces a temporarily replicated one. */
     ExtentId successor(ExtentId standIn) {
         return standIn.successor(clock.millis(), random.get());
     }

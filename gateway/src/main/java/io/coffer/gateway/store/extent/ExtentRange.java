@@ -3,7 +3,7 @@ package io.coffer.gateway.store.extent;
 import io.coffer.common.metadata.object.ExtentSlice;
 
 /**
- * Bytes of an extent as they are stored; at most as many as a buffer holds.
+ * A range of an extent's stored bytes that fits into one buffer.
  *
  * @param of any slice of the extent
  * @param position of the first byte in the extent, not in the slice

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Reads verified bytes of an extent, whether it is kept as copies or as a code, and follows its volume when members move. Thread-safe. */
+/** Reads verified bytes of a replicated or erasure-coded extent, and follows its volume when members move. Thread-safe. */
 public final class ExtentReader {
     private final ChunkPlaces places;
     private final BufferPool buffers;

@@ -31,12 +31,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes one extent to all members of a volume at once, as copies or as a code. A member that fails on the way is left out. Copies go on as
- * long as the write quorum holds. A code goes on as long as it can be read, because the caller can then read it and write it elsewhere; it
- * counts only with its write quorum.
+ * Writes one extent to all members of a volume in parallel, replicated or erasure-coded, and drops members that fail. A replicated
+ * write continues while it has a write quorum. A coded write continues while it stays readable, because the caller can then read it
+ * and write it elsewhere, but it succeeds only with a write quorum.
  *
- * <p>An extent does not count without a member whose disk is full or nearly so, because repair could not supply that chunk. It then goes on as
- * long as it can be read, copies too. Used by one thread.
+ * <p>A write does not succeed without a member whose disk is full or nearly full, because repair could not supply that chunk. In
+ * that case a replicated write also continues while it stays readable. Used by one thread.
  */
 final class ExtentWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ExtentWriter.class);
@@ -73,7 +73,10 @@ final class ExtentWriter implements AutoCloseable {
     private final List<@Nullable ChunkWriter> writers = new ArrayList<>();
 
     private final List<@Nullable CompletableFuture<Void>> commits = new ArrayList<>();
-    /** Of a code, whose last members get their first bytes late: their refusals are noticed here while the extent can still go elsewhere. */
+    /**
+     * The pending opens of a coded write. Its last members get their first bytes late, so their refusals are noticed here while the
+     * extent can still go elsewhere.
+     */
     private final List<@Nullable CompletableFuture<Void>> openings = new ArrayList<>();
 
     /** The commits that succeeded within their lease. */
@@ -374,8 +377,8 @@ final class ExtentWriter implements AutoCloseable {
     }
 
     /**
-     * Deletes what was written in vain, where it can be reached, once the commits under way are over: one that comes behind its deletion
-     * would stay. What stays all the same is found as an orphan later.
+     * Deletes the reachable chunks of a failed write. It first awaits running commits, because a commit that follows the deletion
+     * would leave its chunk behind. Remaining chunks are later collected as orphans.
      */
     void discard() {
         long deadline = System.nanoTime() + DISCARD_WAIT.toNanos();

@@ -11,8 +11,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads of one range from several places, each into a buffer of its own: whoever is late gives its buffer back and touches nobody else's.
- * Places of other processes are read on virtual threads, and those of this process on the caller's. Started, awaited and ended by one thread.
+ * Reads one range from several replicas, each into its own buffer, so that a late read releases its buffer without touching another.
+ * Remote replicas are read on virtual threads and local ones on the caller's thread. One thread starts, awaits and ends it.
  */
 final class HedgedRead implements AutoCloseable {
     private final Source source;

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Confirms writes that took longer than the {@linkplain ChunkStore#COMMIT_LEASE lease} of their commits. Meanwhile a member may have lost its
- * chunk, and compared itself with members that did not have the extent yet. Thread-safe.
+ * Confirms writes that outlasted their {@linkplain ChunkStore#COMMIT_LEASE commit lease}. In that time a member may have lost its
+ * chunk and compared itself with members that did not have the extent yet. Thread-safe.
  */
 final class LateCommits {
     /** How often the volume may change while its members are asked. */

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells dataservers which chunks their members lack, so that they get them from the other members. Nobody waits for that: what can't be told
- * now is noticed again by the next read. Thread-safe.
+ * Notifies dataservers of missing chunks, so that they repair them from the other members. Callers do not wait: if a notification is
+ * lost, the next read finds the gap again. Thread-safe.
  */
 public final class MissingChunks implements RepairRequests {
     private static final Logger LOG = LoggerFactory.getLogger(MissingChunks.class);

@@ -17,10 +17,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One extent on its way. While all its bytes so far are still here, an extent that a member misses is written again to another volume, if
- * there is one whose members all take it; after that it goes on without the member, and the extent counts once the cluster map says that
- * the member is behind. A code that loses its write quorum later than that is finished on the members that are left, read back from them, and
- * written elsewhere. So is any extent that a member misses for lack of room. Used by one thread.
+ * Writes one extent, and moves it to another volume if necessary. While all its bytes are still buffered, an extent that a member
+ * misses is rewritten to a volume whose members all accept it, if one exists. Later the write continues without the member, and
+ * succeeds once the cluster map marks that member as behind. A coded write that loses its write quorum at that stage is finished on
+ * the remaining members, read back and written elsewhere. So is any extent that a member misses for lack of space. Used by one
+ * thread.
  */
 public final class PlacedExtent implements AutoCloseable {
     private final ExtentPlacer placer;
@@ -59,7 +60,7 @@ public final class PlacedExtent implements AutoCloseable {
         }
     }
 
-    /** Members that fail one by one are worth a second try; those of one process are one. */
+    /** A retry is worthwhile only if members can fail independently, which those of one process cannot. */
     private static boolean isOnSeveralNodes(Volume volume) {
         return volume.members().stream().map(Member::node).distinct().count() > 1;
     }
@@ -183,9 +184,9 @@ public final class PlacedExtent implements AutoCloseable {
     }
 
     /**
-     * Once it counts.
+     * Returns the extent's slice after a successful write.
      *
-     * @param unused bytes at its end that are nobody's
+     * @param unused bytes at its end that belong to no object
      */
     public ExtentSlice slice(long unused) {
         ExtentSlice slice = slice(writer, (seal.isNone() ? length : SealedLayout.openLength(length)) - unused);
@@ -201,7 +202,7 @@ public final class PlacedExtent implements AutoCloseable {
         return new ExtentSlice(written.extent(), written.volume().id(), owner, length, 0, bytes, seal);
     }
 
-    /** Deletes what was written in vain. */
+    /** Deletes the chunks of a write that will not be committed. */
     public void discard() {
         writer.discard();
         discardReadable();

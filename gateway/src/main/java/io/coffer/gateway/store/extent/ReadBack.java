@@ -12,8 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reads every chunk of a coded extent from its own member, one row at a time. Unlike a download it reads the parity too, and rebuilds nothing that
- * is missing or damaged. Used by one thread.
+ * Reads every chunk of a coded extent from its member, one row at a time. Unlike a download, it also reads the parity and
+ * reconstructs nothing. Used by one thread.
  */
 final class ReadBack {
     private ReadBack() {}

@@ -2,12 +2,12 @@ package io.coffer.gateway.store.extent;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The bound on copies of bytes that are kept until they are durable, over all requests. Thread-safe. */
+/** Bounds the memory, across all requests, for bytes that are kept for a retry until they are durable. Thread-safe. */
 final class RetryBudget {
-    /** Of one extent: what is longer has no second try once it is under way. */
+    /** The limit for one extent. A longer extent is not retried once its write has begun. */
     static final int PER_EXTENT = 1 << 20;
 
-    /** Of all: 64 extents. Beyond, a write that loses a member goes on without it. */
+    /** The limit for all requests, enough for 64 extents. Beyond it, a write that loses a member continues without that member. */
     private static final long TOTAL = 64L << 20;
 
     private final AtomicLong free = new AtomicLong(TOTAL);

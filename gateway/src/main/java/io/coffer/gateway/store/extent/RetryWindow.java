@@ -3,7 +3,7 @@ package io.coffer.gateway.store.extent;
 import io.coffer.common.chunk.ChunkException;
 import java.time.Duration;
 
-/** How long a read or a write goes on trying while nobody can be asked: this node may have been cut off itself. Used by one thread. */
+/** Bounds how long a read or write retries while no member is reachable, which may mean that this node was cut off. Used by one thread. */
 final class RetryWindow {
     private static final Duration WHOLE = Duration.ofSeconds(3);
     private static final Duration PAUSE = Duration.ofMillis(100);

@@ -2,12 +2,12 @@ package io.coffer.gateway.store.extent;
 
 import java.time.Duration;
 
-/** Adds up how long each member of a volume has kept the writer of an extent waiting, to find one that holds up all others. Used by one thread. */
+/** Sums the time that an extent's writer has waited for each volume member, to find one that delays all the others. Used by one thread. */
 final class SlowMemberDetector {
     /** Less than this is no reason to lose a chunk for a while. */
     private static final long LEAST_NANOS = Duration.ofMillis(800).toNanos();
 
-    /** A laggard takes this many times as long as all the others together. Where all are slow, nobody is left behind. */
+    /** A slow member takes this many times as long as all the others together. If all are slow, none is dropped. */
     private static final int FACTOR = 4;
 
     private final long[] waitedNanos;

@@ -19,11 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Codes stand-ins: extents that were kept as copies because no coded volume took them. Each is written under a new id to a volume whose
- * members all have everything, read back with its parity and compared, and only then put in the place of the copies, which the metadata give back later.
+ * Encodes temporarily replicated extents ("stand-ins"), which were stored as replicas because no coded volume accepted them. Each is
+ * written under a new id to a volume whose members are all complete, then read back with its parity and compared. Only then does it
+ * replace the replicas, which are reclaimed later.
  *
- * <p>It may stop anywhere, and several gateways may work at the same stand-in: the bucket group takes one replacement, and what is left of the
- * others is deleted by their writers or found as orphans. Thread-safe.
+ * <p>The work may stop at any point, and several gateways may encode the same extent. The bucket group accepts one replacement, and
+ * the others are deleted by their writers or collected as orphans. Thread-safe.
  */
 public final class StandInCoder {
     private static final Logger LOG = LoggerFactory.getLogger(StandInCoder.class);
@@ -40,16 +41,16 @@ public final class StandInCoder {
         this.reader = reader;
     }
 
-    /** Bytes of the stand-ins that were replaced from here, since the start. */
+    /** Returns the bytes of temporarily replicated extents that this process has replaced. */
     public long codedBytes() {
         return codedBytes.sum();
     }
 
     /**
-     * Tries one stand-in, as {@link ListStandIns} lists it.
+     * Tries to encode one extent that {@link ListStandIns} has listed.
      *
      * @return whether it was replaced
-     * @throws RequestException if the metadata don't answer; it may have been replaced all the same
+     * @throws RequestException if the metadata do not answer; the extent may have been replaced nonetheless
      */
     public boolean code(ExtentSlice standIn) throws RequestException {
         VolumeKind kind = standIn.standsInFor();

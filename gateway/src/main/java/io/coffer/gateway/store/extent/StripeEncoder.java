@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Cuts the bytes of one extent into the chunks of an erasure code as they arrive. Data go to their chunk at once and are added to the parity
- * of their row, which leaves when the row is full. It therefore holds one cell for each parity chunk and nothing else. Used by one thread.
+ * Splits the bytes of one extent into erasure-coded chunks as they arrive. Data go to their chunk at once and are added to the
+ * parity of their row, which is sent when the row is full. The encoder therefore buffers only one cell for each parity chunk. Used
+ * by one thread.
  */
 final class StripeEncoder implements AutoCloseable {
     private final ErasureCode code;

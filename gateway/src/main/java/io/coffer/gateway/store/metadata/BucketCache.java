@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Buckets as this gateway saw them lately. A bucket that isn't there is never remembered, so that a new one is seen at once. All spellings of a name share one entry. What is
- * remembered of a deleted one does no harm to objects: its partitions are closed and refuse whatever still names them. Thread-safe.
+ * Caches buckets, with one entry for all spellings of a name. A missing bucket is never cached, so a new one is seen at once. A
+ * stale entry of a deleted bucket cannot harm objects, because its partitions are closed and refuse all requests. Thread-safe.
  */
 public final class BucketCache {
     /** This cache is no {@link Recent}, because it merges entries by revision and finds them under several names. */
@@ -85,8 +85,8 @@ public final class BucketCache {
     }
 
     /**
-     * Like {@link #getCached(String, String)}, for a host that shows a bucket to visitors. Under a tenant's host name only the buckets of its own
-     * accounts are found, so that nobody else can publish there.
+     * Like {@link #getCached(String, String)}, for a host that serves a bucket to visitors. Under a tenant's host name only the
+     * buckets of its own accounts are found, so that other tenants cannot publish there.
      */
     public Bucket getPublished(String name, @Nullable String tenant) throws RequestException {
         Bucket bucket = getCached(name, tenant);
@@ -125,7 +125,7 @@ public final class BucketCache {
         return age >= 0 && age < MAX_AGE_MILLIS ? last.bucket : null;
     }
 
-    /** Takes over a bucket as a change has left it: whoever asks from now on sees at least that. */
+    /** Stores a bucket after a change, so that later lookups see at least that change. */
     public void put(Bucket changed) {
         remember(new Seen(changed, clock.millis()));
     }
@@ -150,7 +150,7 @@ public final class BucketCache {
         return overtaken ? known : found;
     }
 
-    /** The next {@link #getCached} asks anew. */
+    /** Drops the entry, so that the next {@link #getCached} fetches the bucket again. */
     public void forget(String qualifiedName) {
         seen.remove(BucketName.parse(qualifiedName).folded());
     }

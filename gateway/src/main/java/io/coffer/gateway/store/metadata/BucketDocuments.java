@@ -16,8 +16,9 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Documents of buckets, fetched and parsed once for each revision. A bucket without one costs no call. Of each document the newest
- * revision that anybody asked for is kept, also for who still knows of an older one. When the cache is full, the tenant that holds most of it gives way. Thread-safe.
+ * Caches the parsed documents of buckets, and fetches each revision once. A bucket without a document costs no call. The newest
+ * requested revision is kept, and also serves callers that know only an older one. A full cache evicts entries of the tenant that
+ * holds the most. Thread-safe.
  */
 public final class BucketDocuments {
     /** Documents kept. */

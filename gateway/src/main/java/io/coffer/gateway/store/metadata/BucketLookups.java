@@ -10,8 +10,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the system group for buckets, once for all who want to know the same at the same time. Who comes while a question is under way waits
- * for the next one, because an answer must not be older than the request that it is for; so nothing is remembered either. Thread-safe.
+ * Looks buckets up in the system group, and coalesces concurrent lookups of the same name. An answer must not be older than its
+ * request, so nothing is cached, and a caller that arrives during a lookup waits for the next one. Thread-safe.
  */
 final class BucketLookups {
     private final MetadataService metadata;

@@ -9,8 +9,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * The cluster map as this gateway knows it. In a cluster it is pushed here; in one process it is at most {@link #FRESH_MILLIS} old
- * when it is used. Thread-safe; one caller fetches, the others go on with what there is.
+ * Holds this gateway's copy of the cluster map. In a cluster, updates are pushed. In a single-node deployment the copy is at most
+ * {@link #FRESH_MILLIS} old when used. Thread-safe: one caller fetches while the others use the current copy.
  */
 public final class ClusterMapCache {
     /** How old a map may be; a stale one costs a retry, never a wrong answer. */
@@ -76,7 +76,7 @@ public final class ClusterMapCache {
         }
     }
 
-    /** Callers that wait for somebody else's fetch to end. */
+    /** Returns the number of callers that wait for another caller's fetch. */
     int waiting() {
         return fetching.getQueueLength();
     }

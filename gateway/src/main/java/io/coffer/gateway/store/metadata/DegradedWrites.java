@@ -15,16 +15,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which members missed a write, before the write counts. Writes that come while a command is on its way share the next one, so there
- * is one at a time however many writes are degraded. Thread-safe; a caller waits for two commands at most.
+ * Records in the cluster map which members missed a write, before the write is acknowledged. Only one command is in flight at a
+ * time, and writes that arrive meanwhile share the next. Thread-safe; a caller waits for at most two commands.
  */
 public final class DegradedWrites {
-    /** What the rules take in one command. */
+    /** The most entries that the rules accept in one command. */
     private static final int MAX_PER_COMMAND = 1000;
 
     private final MetadataService metadata;
 
-    /** What the next command will say; null until somebody has something. Guarded by this, as is the next. */
+    /** The entries of the next command, or null if there are none. This field and the next are guarded by {@code this}. */
     private @Nullable Batch waiting;
 
     private boolean running;

@@ -3,8 +3,8 @@ package io.coffer.gateway.store.metadata;
 import java.time.Duration;
 
 /**
- * When to ask another copy for what one hasn't answered yet: after what 95 of 100 reads took lately, and for no more than 5 of 100 reads,
- * so that slowness of all is not answered with more work for all. Thread-safe.
+ * Decides when to send a slow read to another replica too: after the 95th percentile of recent read times, and for at most 5 % of
+ * reads, so that general slowness does not cause more load. Thread-safe.
  */
 public final class Hedging {
     private static final double QUANTILE = 0.95;

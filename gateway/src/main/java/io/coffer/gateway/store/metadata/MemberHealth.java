@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Nodes and disks that this gateway has lately found not to work, faster than the cluster map says so. Each is avoided for some seconds and
- * then tried again. Thread-safe; as large as the cluster at most.
+ * Tracks the nodes and disks that this gateway has recently seen fail, before the cluster map reports them. Each is avoided for some
+ * seconds and then tried again. Thread-safe; its size is bounded by that of the cluster.
  */
 public final class MemberHealth {
     /** About as long as the cluster map takes to say the same. */
@@ -62,7 +62,7 @@ public final class MemberHealth {
         return isAvoided(nodes, place.node()) || isAvoided(disks, place.disk()) || isFull(place);
     }
 
-    /** Whether its disk has lately refused a write for lack of room. */
+    /** Whether the disk has recently refused a write for lack of space. */
     public boolean isFull(Member.Location place) {
         return isAvoided(fullDisks, place.disk());
     }

@@ -54,9 +54,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Blocking calls to the metadata groups, for the request's own thread: finds the group of a key, repeats a call that found no
- * leader inside its deadline, always under one request id, and follows a partition that has moved. Without a leader the answer is
- * ServiceUnavailable at the deadline; under overload it is SlowDown, soon. Thread-safe.
+ * Makes blocking calls to the metadata groups on the request's thread. It routes a key to its group, follows a partition that has
+ * moved, and retries a call that found no leader until its deadline, always under the same request id. Without a leader the call
+ * fails with ServiceUnavailable at the deadline; under overload it fails early with SlowDown. Thread-safe.
  */
 public final class MetadataService implements SystemGroupCalls<RequestException> {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataService.class);
@@ -80,7 +80,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     private final LongAdder repeats = new LongAdder();
     private final LongAdder unanswered = new LongAdder();
 
-    /** Of the cluster, as last seen: it never goes down. */
+    /** The last cluster version seen. It never decreases. */
     private volatile int version = KnownVersions.FIRST;
 
     /**

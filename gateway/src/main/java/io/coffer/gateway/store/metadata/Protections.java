@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The protection policies as a gateway sees them when buckets and policies are made. Thread-safe. */
+/** Gives a gateway access to the protection policies when it creates buckets and policies. Thread-safe. */
 public final class Protections {
     private static final Logger LOG = LoggerFactory.getLogger(Protections.class);
 

@@ -4,7 +4,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 
-/** What a client is told when the rules of a metadata group refuse: the one mapping from refusals to S3 errors. */
+/** Maps every refusal of a metadata group to its S3 error. */
 public final class Refusals {
     private Refusals() {}
 

@@ -3,8 +3,8 @@ package io.coffer.gateway.store.metadata;
 import java.time.Duration;
 
 /**
- * Keeps one request from waiting out the deadline of the metadata several times. Some steps of a request go on without an answer, and the
- * next step would wait again. Once a call has been given up, the request's later calls wait only briefly, until one is answered.
+ * Keeps one request from waiting out the metadata deadline several times, which could happen because some steps continue without an
+ * answer. After one call has timed out, the request's later calls wait only briefly, until one is answered.
  */
 public final class RequestDeadline {
     /** A brief wait is such a part of the deadline: enough for a group that works. */

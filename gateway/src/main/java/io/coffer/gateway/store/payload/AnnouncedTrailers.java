@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The names in {@code x-amz-trailer}.
+ * Parses the names in {@code x-amz-trailer}.
  *
  * @param names in lower case; each is a checksum's
  */

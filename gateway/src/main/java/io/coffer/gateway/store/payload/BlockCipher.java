@@ -8,8 +8,9 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * AES-256-GCM for the blocks of one run. A block's nonce is its place, run and number, and the run's length is authenticated with it: a block
- * that was moved, and a run that was cut short, don't open. A data key has no two bodies, so no nonce is used twice. Used by one thread.
+ * Encrypts and decrypts the blocks of one run with AES-256-GCM. A block's nonce consists of its run and block number, and the run's
+ * length is authenticated with it, so a moved block or a truncated run fails to decrypt. Each data key encrypts only one body, so no
+ * nonce is reused. Used by one thread.
  */
 final class BlockCipher {
     private static final int NONCE_BYTES = 12;

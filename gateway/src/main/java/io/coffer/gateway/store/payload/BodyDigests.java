@@ -15,11 +15,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The MD5 of a stream, where somebody wants it, and any checksums, in one pass. Used by one thread; feed it by {@link #update}, then ask: the
- * first question ends the stream. Closed by who made it; what it was asked for it still tells then.
+ * Computes a stream's checksums and, if required, its MD5 in one pass. Feed it with {@link #update}; reading the first result ends
+ * the stream. Its creator closes it, and results that were read before remain available. Used by one thread.
  */
 public final class BodyDigests implements AutoCloseable {
-    /** Null where nobody wants it: it costs more than all else. */
+    /** Null unless required, because MD5 costs more than everything else. */
     private final @Nullable Md5Stream md5;
 
     private final Map<ChecksumAlgorithm, Checksummer> checksummers = new EnumMap<>(ChecksumAlgorithm.class);

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Seals one body, run by run, with a data key of its own. Used by one thread. */
+/** Encrypts one body, run by run, with its own data key. Used by one thread. */
 public final class BodySealer {
     private final DataKey key;
     private final DataSeal.Wrapper wrapper;
@@ -34,7 +34,7 @@ public final class BodySealer {
         this.newest = newest;
     }
 
-    /** What was sealed, under the newest version of its key: the one from the body's beginning is being replaced. */
+    /** Rewraps the payload with the newest key version, because the version that the body began with is being replaced. */
     public Payload renewed(Payload payload) throws RequestException {
         if (newest == null) {
             return payload;
@@ -120,7 +120,7 @@ public final class BodySealer {
             return ByteBuffer.wrap(sealed, 0, size);
         }
 
-        /** What follows the run's blocks, once all were made. */
+        /** Returns the authentication tags that follow the run's blocks, once all blocks are encrypted. */
         public ByteBuffer tags() {
             if (left != 0) {
                 throw new IllegalStateException(left + " bytes are missing");

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
-/** The chain of signatures over one request's chunks: each builds on the one before. */
+/** Verifies the chain of signatures over one request's chunks, each of which builds on the previous one. */
 final class ChunkSignatures {
     private final ChunkSigner signer;
     private final boolean trailer;

@@ -1,10 +1,9 @@
 package io.coffer.gateway.store.payload;
 
 /**
- * Knows the key and scope of one request and computes the signatures of its aws-chunked chain; made by authentication. Used by
- * the request's own thread. All signatures are 64 lower-case hexadecimal digits.
- *
- * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/sigv4-streaming.html">S3: chunked upload</a>
+ * Computes the aws-chunked signatures of one request from its key and scope. Authentication creates it, and the request's thread
+ * uses it. All signatures are 64 lower-case hexadecimal digits. @see <a
+ * href="https://docs.aws.amazon.com/AmazonS3/latest/API/sigv4-streaming.html">S3: chunked upload</a>
  */
 public interface ChunkSigner {
     /** The verified signature of the request's head: what the first chunk's signature builds on. */

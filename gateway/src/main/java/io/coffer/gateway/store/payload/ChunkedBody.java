@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/sigv4-streaming-trailers.html">S3: trailing headers</a>
  */
 final class ChunkedBody implements ObjectBody {
-    /** What S3 wants of every chunk that has another behind it. */
+    /** The minimum that S3 requires of every chunk except the last. */
     private static final long MIN_CHUNK_BYTES = 8192;
 
     private static final String SIGNATURE_EXTENSION = "chunk-signature=";

@@ -10,8 +10,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The key of one body's bytes. It leaves this process only wrapped. Each wrapping has a key of its own, made of the wrapping key and
- * 16 random bytes, so that one wrapping key lasts for any number of them. Layout: {@code docs/internals/formats/encrypted-data.md}.
+ * The key that encrypts one body. It leaves this process only wrapped. Each wrapping uses its own key, derived from the wrapping key
+ * and 16 random bytes, so one wrapping key can wrap any number of data keys. Layout:
+ * {@code docs/internals/formats/encrypted-data.md}.
  */
 public final class DataKey {
     /** AES-256; also the length of keys that wrap. */
@@ -44,7 +45,7 @@ public final class DataKey {
         return MessageDigest.isEqual(key.getEncoded(), other.key.getEncoded());
     }
 
-    /** @param context what is authenticated with it, and must be told again to unwrap it */
+    /** @param context the associated data, which is authenticated and must be given again to unwrap the key */
     byte[] wrap(byte[] wrappingKey, byte[] context, SecureRandom random) {
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);

@@ -4,7 +4,10 @@ import io.coffer.gateway.core.error.RequestException;
 import java.security.GeneralSecurityException;
 import org.jspecify.annotations.Nullable;
 
-/** The data keys of what one request reads; the one used last is kept, because most runs of a body follow another. Used by one thread. */
+/**
+ * Unwraps the data keys for one request's reads. It keeps the last one, because consecutive runs usually share a key. Used by one
+ * thread.
+ */
 public final class DataKeys {
     private final WrappingKeys wrapping;
     private @Nullable DataSeal lastSeal;
@@ -13,7 +16,7 @@ public final class DataKeys {
     /** Finds the key that has wrapped a data key. */
     @FunctionalInterface
     public interface WrappingKeys {
-        /** What S3 answers when the key can't be used. */
+        /** Finds a wrapping key, or throws the S3 error for a key that cannot be used. */
         WrappingKey find(DataSeal.Wrapper name) throws RequestException, GeneralSecurityException;
     }
 

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.UUID;
 
 /**
- * What a {@link Seal} says: which key has wrapped the data key, the wrapped data key, and which of its body's runs the run is. Layout:
- * {@code docs/internals/formats/encrypted-data.md}.
+ * The decoded form of a {@link Seal}: the name of the wrapping key, the wrapped data key, and the run's number within its body.
+ * Layout: {@code docs/internals/formats/encrypted-data.md}.
  */
 public final class DataSeal {
     private static final byte VERSION = 1;

@@ -16,10 +16,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the client says its body's digests are: Content-MD5, and one checksum in a header or in the trailer.
- *
- * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/checking-object-integrity-upload.html">S3: checking
- *     object integrity</a>
+ * The digests that a client declares for its body: Content-MD5, and one checksum in a header or trailer. @see <a
+ * href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/checking-object-integrity-upload.html">S3: checking object
+ * integrity</a>
  */
 public final class ExpectedDigests {
     private static final String CHECKSUM_PREFIX = "x-amz-checksum-";

@@ -1,6 +1,6 @@
 package io.coffer.gateway.store.payload;
 
-/** Bounds of what a body's framing may take. */
+/** The size limits of aws-chunked framing. */
 final class FramingLimits {
     /** The longest line of aws-chunked framing: size (16), signature (81) and CRLF; or a trailer's name, value and ends. */
     static final int MAX_CHUNK_LINE_BYTES = 512;

@@ -5,7 +5,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.RequestBody;
 
-/** Opens a request's body as the bytes that the client means. */
+/** Opens a request's body as a decoded and verified {@link ObjectBody}. */
 public final class ObjectBodies {
     static final String DECODED_LENGTH = "x-amz-decoded-content-length";
 

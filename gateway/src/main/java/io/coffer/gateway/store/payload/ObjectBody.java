@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes a client means to store, freed of aws-chunked framing and verified against its signature: {@link #read} returns
- * null only if everything the client promised about the body (length, hash, chunk signatures, trailer signature) held.
+ * The bytes that a client wants to store, without aws-chunked framing. {@link #read} returns null only after the declared length,
+ * hash, chunk signatures and trailer signature have all been verified.
  */
 public interface ObjectBody {
     /** Bytes of the decoded body; -1 when the client didn't say. */

@@ -1,11 +1,11 @@
 package io.coffer.gateway.store.payload;
 
-/** What a request's signature promises about its body, and how the body is framed: the meaning of {@code x-amz-content-sha256}. */
+/** Describes how a body is framed and signed, as {@code x-amz-content-sha256} declares it. */
 public sealed interface PayloadCheck {
     PayloadCheck UNSIGNED = new Unsigned();
     PayloadCheck UNSIGNED_TRAILER = new UnsignedTrailer();
 
-    /** {@code UNSIGNED-PAYLOAD}, signature version 2, or nobody signed: the body is as it comes. */
+    /** The body is not verified: {@code UNSIGNED-PAYLOAD}, signature version 2, or an anonymous request. */
     record Unsigned() implements PayloadCheck {}
 
     /** @param hex the body's SHA-256 in lower-case hexadecimal digits */

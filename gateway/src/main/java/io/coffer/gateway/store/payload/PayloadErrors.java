@@ -4,7 +4,7 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.RequestBodyException;
 
-/** What S3 says of bodies that don't hold what they promised. */
+/** Creates the S3 errors for bodies that do not match their declared length, digest or signature. */
 final class PayloadErrors {
     private PayloadErrors() {}
 

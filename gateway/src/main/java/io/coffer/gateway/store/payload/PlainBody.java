@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** A body without aws-chunked framing, and its SHA-256 where the client signed it. */
+/** Reads a body without aws-chunked framing, and verifies its SHA-256 if the client signed one. */
 final class PlainBody implements ObjectBody {
     private final RequestBody body;
     private final @Nullable String expectedHex;
@@ -17,7 +17,7 @@ final class PlainBody implements ObjectBody {
     private long received;
     private boolean ended;
 
-    /** @param expectedHex the body's SHA-256, or null when nobody promised one */
+    /** @param expectedHex the body's SHA-256, or null if none was declared */
     PlainBody(RequestBody body, @Nullable String expectedHex) {
         this.body = body;
         this.expectedHex = expectedHex;

@@ -3,7 +3,7 @@ package io.coffer.gateway.store.payload;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 
-/** Opens blocks of one sealed run. Used by one thread. */
+/** Decrypts the blocks of one encrypted run. Used by one thread. */
 public final class RunOpener {
     private final BlockCipher cipher;
     private final long length;

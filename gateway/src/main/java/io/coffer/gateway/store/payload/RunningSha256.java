@@ -4,7 +4,7 @@ import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.checksum.Checksummer;
 import java.nio.ByteBuffer;
 
-/** A SHA-256 that leaves the buffers it is shown as they were. */
+/** Computes a SHA-256 without changing the positions of its input buffers. */
 final class RunningSha256 {
     private final Checksummer checksummer = ChecksumAlgorithm.SHA256.newChecksummer();
 

@@ -7,8 +7,8 @@ import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps data keys anew with another version of the key that has wrapped them, without a look at the data. Runs of one body that follow one
- * another get one wrapping. Used by one thread.
+ * Rewraps data keys with another version of their wrapping key, without reading the data. Consecutive runs of one body share one
+ * wrapping. Used by one thread.
  */
 public final class SealRenewer {
     private final DataKeys keys;

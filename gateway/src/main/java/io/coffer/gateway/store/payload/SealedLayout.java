@@ -1,8 +1,8 @@
 package io.coffer.gateway.store.payload;
 
 /**
- * How long sealed bytes are: those of a run as they were, ciphertext for plaintext, and behind them a tag for each block. So every offset
- * means the same with and without encryption.
+ * Computes the lengths of encrypted runs. The ciphertext is as long as the plaintext and is followed by one tag for each block, so
+ * offsets are the same with and without encryption.
  */
 public final class SealedLayout {
     /** Bytes that are opened together, or not at all. */

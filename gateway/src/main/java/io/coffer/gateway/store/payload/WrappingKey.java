@@ -5,7 +5,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
-/** A key that wraps data keys, with what they are bound to. Immutable. */
+/** A key that wraps data keys, together with the context that they are bound to. Immutable. */
 public final class WrappingKey {
     private final DataSeal.Wrapper name;
     private final byte[] bytes;
@@ -24,15 +24,15 @@ public final class WrappingKey {
         this.context = context.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** What seals a new body, under a key that nothing replaces. */
+    /** Returns an encryptor for a new body, for a key that is never replaced. */
     public BodySealer sealer(SecureRandom random) {
         return sealer(random, null);
     }
 
     /**
-     * What seals a new body.
+     * Returns an encryptor for a new body.
      *
-     * @param newest the key to wrap with when this one has been replaced meanwhile; null where that can't be
+     * @param newest supplies the key to wrap with if this one is replaced meanwhile; null if that cannot happen
      */
     public BodySealer sealer(SecureRandom random, BodySealer.@Nullable Newest newest) {
         DataKey key = DataKey.make(random);

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order in which to try the copies of a volume's extent: those that have everything and answer, the nearest first and by turns; then
- * those that may lack it; then those that are expected not to answer.
+ * Orders the replicas of an extent for reading. Complete, responsive members come first, the nearest ahead and equally near ones in
+ * rotation. Members that may lack the extent follow, and those that are not expected to answer come last.
  */
 public final class ReadOrder {
     private ReadOrder() {}

@@ -13,8 +13,9 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * How many bytes of large objects a protection policy has room for. Every member of a volume stores the same amount, a disk has one member of a
- * volume at most, and a failure domain only as many as the rule allows. So a disk or a domain that is much larger than the others can't be filled.
+ * Estimates how many bytes of large objects fit under a protection policy. All members of a volume store the same amount, a disk
+ * holds at most one of them, and a failure domain only as many as the placement rule allows. So a disk or domain that is much larger
+ * than the others cannot be filled.
  *
  * @param total of disks that work
  * @param free of those that take writes
@@ -22,7 +23,10 @@ import java.util.stream.Collectors;
 public record UsableSpace(long total, long free) {
     private static final UsableSpace NONE = new UsableSpace(0, 0);
 
-    /** Of the policy with this name. While so many disks are missing that its code can't be written, it is the room for the copies that stand in. */
+    /**
+     * Computes the space for the named policy. While too many disks are missing to write its code, this is the space for temporary
+     * replicas.
+     */
     public static UsableSpace of(ClusterMap map, String policy) {
         Optional<ProtectionPolicy> found = map.policy(policy);
         if (found.isEmpty()) {
@@ -39,7 +43,7 @@ public record UsableSpace(long total, long free) {
                         .orElse(NONE);
     }
 
-    /** Of one kind of volume. Volumes that lack members count as long as they have their write quorum. */
+    /** Computes the space for one kind of volume. Volumes that lack members count as long as they have a write quorum. */
     public static UsableSpace of(FailureDomains domains, VolumeKind kind) {
         Spread spread = domains.spread(kind);
         List<Disk> disks = domains.within(kind.sites()).serving();

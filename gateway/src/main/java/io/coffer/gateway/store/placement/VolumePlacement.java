@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Chooses the volumes of new extents by one cluster map. What follows from the map is worked out once for each policy, so that the cost of
- * a choice does not grow with the number of volumes. Thread-safe.
+ * Chooses volumes for new extents from one cluster map. The candidates are computed once for each policy, so the cost of a choice
+ * does not grow with the number of volumes. Thread-safe.
  */
 public final class VolumePlacement {
     private final ClusterMap map;

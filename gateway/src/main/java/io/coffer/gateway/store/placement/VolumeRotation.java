@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Volumes in the order in which they get extents. Writers share few volumes at a time, so that one fsync serves many of them, and every
- * disk gets its turn: volumes are grouped by their first disk, groups take turns by extent, and inside a group the volume changes with
- * time. Immutable.
+ * Orders volumes for new extents so that writers share few volumes at a time, which lets one fsync serve many writes, and every disk
+ * gets its turn. Volumes are grouped by their first disk, the groups rotate with each extent, and the volume within a group changes
+ * over time. Immutable.
  */
 final class VolumeRotation {
     /** How long the writers of a group stay with one volume. */

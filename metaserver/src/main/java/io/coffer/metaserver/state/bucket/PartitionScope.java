@@ -11,7 +11,7 @@ import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
 import java.util.function.UnaryOperator;
 
-/** What a command of one partition works in: the rows, the time, the partition and its counters. */
+/** The context of a command within one partition: the transaction, the time, the partition and its counters. */
 public final class PartitionScope {
     private final Transaction tx;
     private final Stamp stamp;
@@ -37,7 +37,7 @@ public final class PartitionScope {
         return scope;
     }
 
-    /** Of a partition that nobody else works in any more. */
+    /** Returns the scope of a closed partition, which no other command uses any more. */
     public static PartitionScope ofClosed(Transaction tx, Stamp stamp, StoredPartition partition) {
         return new PartitionScope(tx, stamp, partition);
     }

@@ -25,8 +25,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Putting bytes behind an object's: https://docs.aws.amazon.com/AmazonS3/latest/userguide/directory-buckets-objects-append.html. What
- * is there stays what it is, also where it is locked: a version's bytes never change, and in a bucket with versions it stays a version.
+ * Appends bytes to an object: https://docs.aws.amazon.com/AmazonS3/latest/userguide/directory-buckets-objects-append.html. Existing
+ * data are unchanged, even if locked: a version's bytes never change, and in a versioned bucket the previous version remains.
  */
 final class AppendRules {
     private final ContentRules contents;
@@ -131,7 +131,7 @@ final class AppendRules {
         return algorithm.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Of what was put together from others: no MD5 of its bytes, and by its form none, as for objects of many parts. */
+    /** Returns the ETag of an object assembled from pieces. Like a multipart ETag, it is visibly not the MD5 of the bytes. */
     static String etag(List<String> of, int parts) {
         Checksummer md5 = Md5.newChecksummer();
         for (String etag : of) {

@@ -18,11 +18,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chains: what versions consist of to which something was appended, or which were composed. A version is as much of a chain as ends with
- * one of its pieces, so that an append adds a row, however many there are, and the version before it keeps its own end of the same chain.
+ * Maintains chains, the lists of pieces of appended and composed objects. Each version is a prefix of a chain, so an append adds one
+ * row regardless of the chain's length, and the previous version keeps its shorter prefix.
  *
- * <p>Invariants: a chain's pieces lie one behind the other from 0 on; a piece counts the versions and retired ones that end with it; one
- * that nothing ends with has a piece behind it, or its release is queued.
+ * <p>Invariants: a chain's pieces are contiguous from offset 0. Each piece counts the live and retired versions that end with it. A
+ * piece with a count of zero has a successor, or its release is queued.
  */
 public final class ChainRules {
     private ChainRules() {}

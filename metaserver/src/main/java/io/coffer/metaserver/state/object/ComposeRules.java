@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Making an object of others, all of each, one behind the other. What they are is looked at in the same moment. */
+/** Composes an object by concatenating whole source objects, which are all read atomically. */
 final class ComposeRules {
     private ComposeRules() {}
 
@@ -68,7 +68,7 @@ final class ComposeRules {
         return version;
     }
 
-    /** What comes of the sources so far. */
+    /** Accumulates the sources read so far. */
     private static final class Sum {
         final List<StoredVersion> sources = new ArrayList<>();
         final List<String> etags = new ArrayList<>();

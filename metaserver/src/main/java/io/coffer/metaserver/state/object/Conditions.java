@@ -8,7 +8,7 @@ import io.coffer.common.metadata.object.WriteCondition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Preconditions of writes. */
+/** Evaluates the preconditions of writes. */
 public final class Conditions {
     private static final String ANY = "*";
     private static final long MILLIS_PER_SECOND = 1000;
@@ -54,10 +54,10 @@ public final class Conditions {
     }
 
     /**
-     * Of a delete. An ETag asks for an object; size and time hold where there is none:
+     * Checks the conditions of a delete. An ETag requires an object, whereas size and time conditions hold if there is none:
      * https://docs.aws.amazon.com/AmazonS3/latest/API/API_DeleteObject.html.
      *
-     * @param version what would be deleted; null when there is nothing
+     * @param version the version to delete, or null if there is none
      */
     public static void check(DeleteTarget target, @Nullable StoredVersion version) throws RefusedException {
         checkMatch(target.condition(), version);

@@ -33,11 +33,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What versions and parts consist of, from its commit to its release.
+ * Tracks the content of versions and parts from commit to release.
  *
- * <p>Invariants: an extent's row counts the runs that lie in it, of versions, parts and retired content; an inline row belongs
- * to one of those; an assembly counts the versions and retired ones that consist of it, and its parts live as long as it. A run that names
- * a stand-in which was replaced is counted by the coded extent.
+ * <p>Invariants: an extent's row counts the runs of versions, parts and retired content that lie in it. An inline row belongs to
+ * exactly one of those. An assembly counts the live and retired versions that consist of it, and its parts live as long as it does.
+ * A run that names a replaced, temporarily replicated extent is counted by the coded extent.
  */
 public final class ContentRules {
     /** To tell what has too many runs from what has as many as may be. */
@@ -51,10 +51,10 @@ public final class ContentRules {
     }
 
     /**
-     * Takes the bytes a command brings.
+     * Takes over a command's payload.
      *
-     * @param size what the command says they are
-     * @param whole whether an assembled source may be shared as it is, by a version
+     * @param size the size that the command declares
+     * @param whole whether a version may share an assembled source as a whole
      */
     public Content take(PartitionScope scope, Payload payload, long size, boolean whole) throws RefusedException {
         Content content = switch (payload) {
@@ -212,7 +212,7 @@ public final class ContentRules {
                 scope.stamp().nowMillis() + StateLimits.RETIRE_GRACE.toMillis());
     }
 
-    /** Gives up a part's content; nobody reads parts before they are assembled. */
+    /** Releases a part's content. Parts are never read before they are assembled. */
     public static void retirePart(PartitionScope scope, Content.Runs content) {
         if (Content.isInline(content)) {
             deleteInline(scope.tx(), content);

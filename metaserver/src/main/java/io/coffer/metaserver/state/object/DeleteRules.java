@@ -19,7 +19,7 @@ import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Deleting objects and versions: https://docs.aws.amazon.com/AmazonS3/latest/API/API_DeleteObject.html. */
+/** Deletes objects and versions: https://docs.aws.amazon.com/AmazonS3/latest/API/API_DeleteObject.html. */
 final class DeleteRules {
     private static final DeleteReply NOTHING = new DeleteReply(null, null, false, false);
 
@@ -84,7 +84,7 @@ final class DeleteRules {
         return new DeleteReply(null, marker.id(), marker.nullVersion(), true);
     }
 
-    /** What was decided about a version because it is the newest, or isn't, holds as long as that does. */
+    /** A decision that depended on whether a version is the newest is valid only while that is unchanged. */
     private static void requireStanding(KeyVersions versions, DeleteTarget target) throws RefusedException {
         if (target.ifLatest() == null && target.unlessLatest() == null) {
             return;

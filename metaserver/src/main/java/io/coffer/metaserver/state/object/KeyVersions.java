@@ -9,11 +9,11 @@ import io.coffer.metaserver.store.Transaction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions of one key, and how they take one another's place.
+ * Maintains the versions of one key as they replace one another.
  *
- * <p>Invariants: the newest version is in {@code objects} exactly if it is an object; all others are in {@code versions}; at
- * most one version of a key is the null version, and where that is in {@code versions}, {@code null_versions} points to it; where the
- * newest version is a delete marker, {@code markers} points to it.
+ * <p>Invariants: the newest version is in {@code objects} exactly if it is an object, and all others are in {@code versions}. A key
+ * has at most one null version, and if that is in {@code versions}, {@code null_versions} points to it. If the newest version is a
+ * delete marker, {@code markers} points to it.
  */
 public final class KeyVersions {
     private final PartitionScope scope;
@@ -58,7 +58,7 @@ public final class KeyVersions {
         };
     }
 
-    /** Whether any key of the partition has versions but its current object: most never have, and nobody need look. */
+    /** Whether any key of the partition has versions besides its current object. Most partitions have none, which saves the lookup. */
     private boolean hasOthers() {
         return scope.usage().noncurrent() > 0;
     }

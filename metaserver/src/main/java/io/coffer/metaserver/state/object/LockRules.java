@@ -15,8 +15,8 @@ import java.time.Period;
 import java.time.ZoneOffset;
 
 /**
- * Locks of versions: https://docs.aws.amazon.com/AmazonS3/latest/userguide/object-lock.html. They are kept here, below every gateway and every
- * background job, so that nothing gets round them.
+ * Enforces object lock: https://docs.aws.amazon.com/AmazonS3/latest/userguide/object-lock.html. It does so here, below all gateways
+ * and background jobs, so that none can bypass it.
  */
 public final class LockRules {
     private LockRules() {}
@@ -31,7 +31,7 @@ public final class LockRules {
         }
     }
 
-    /** What a new version is stored with: the lock that was asked for, or the bucket's default. */
+    /** Returns a new version's attributes with the requested lock, or else the bucket's default. */
     public static ObjectAttributes ofNew(PartitionScope scope, ObjectAttributes asked) throws RefusedException {
         VersionLock lock = asked.lock();
         ObjectLock.DefaultRetention standard =

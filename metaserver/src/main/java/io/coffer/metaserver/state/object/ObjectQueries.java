@@ -25,7 +25,7 @@ import io.coffer.metaserver.store.Reader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reading one version. */
+/** Answers the queries that read one version. */
 public final class ObjectQueries {
     /** Runs and inline bytes in one answer: a message has room for them. */
     private static final ContentReader.Bounds BOUNDS =
@@ -133,7 +133,7 @@ public final class ObjectQueries {
         return new RunsReply(runs(reader, content, bytes));
     }
 
-    /** Of a version that is there, or was until a while ago, even if its partition went with it. */
+    /** Returns the content of a version that exists or was recently deleted, even if its partition was deleted too. */
     private static @Nullable Content content(Reader reader, ReadRuns q) throws RefusedException {
         StoredPartition partition = Partitions.find(reader, q.partition());
         long sequence = q.version().sequence();

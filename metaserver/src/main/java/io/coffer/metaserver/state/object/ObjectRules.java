@@ -15,7 +15,7 @@ import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.store.Transaction;
 import org.jspecify.annotations.Nullable;
 
-/** Applies the commands about objects. It writes and copies objects itself, and passes the other commands on to their rules. */
+/** Applies the object commands. It writes and copies objects itself, and delegates the other commands to their rules. */
 public final class ObjectRules {
     private final ContentRules contents;
     private final AppendRules appends;

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Closes a partition and empties it bit by bit. Each version is removed as any delete would remove it, so that locked versions stay. */
+/** Closes a partition and empties it in steps. Each version is removed as by an ordinary delete, so locked versions remain. */
 final class PartitionPurge {
     /** Where a purge is: among the noncurrent versions, which go first, or among the current ones. */
     private static final byte OTHERS = 1;
@@ -44,7 +44,7 @@ final class PartitionPurge {
         return new PurgedReply(round.versions, round.bytes, round.kept, last);
     }
 
-    /** What one command may do. */
+    /** The work budget of one command. */
     private static final class Round {
         private final PartitionScope scope;
         private int left;

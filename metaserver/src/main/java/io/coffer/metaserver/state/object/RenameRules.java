@@ -16,8 +16,8 @@ import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.store.Transaction;
 
 /**
- * Renaming an object: https://docs.aws.amazon.com/AmazonS3/latest/API/API_RenameObject.html. It is a copy that shares all bytes and a
- * delete, in one moment: what is locked, or older, stays under its old key.
+ * Renames an object: https://docs.aws.amazon.com/AmazonS3/latest/API/API_RenameObject.html. A rename is an atomic copy, which shares
+ * all bytes, and delete. Locked and older versions stay under the old key.
  */
 final class RenameRules {
     private RenameRules() {}

@@ -6,7 +6,7 @@ import io.coffer.proto.metadata.RowMessages;
 import java.nio.ByteBuffer;
 
 /**
- * What was answered to a request that its client may repeat.
+ * The stored reply to a request that its client may repeat.
  *
  * @param fingerprint of the request's parameters
  */

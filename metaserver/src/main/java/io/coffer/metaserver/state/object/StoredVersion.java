@@ -54,7 +54,7 @@ public record StoredVersion(
         }
     };
 
-    /** What listings show of a version: of its attributes the storage class, of its content nothing. */
+    /** Decodes the fields that listings show: no content, and of the attributes only the storage class. */
     static final View.Decoder<StoredVersion> SUMMARY = bytes -> {
         RowMessages.VersionRow row = parse(bytes);
         return fromRow(row, storageClass(row), Content.EMPTY);

@@ -6,7 +6,7 @@ import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Reader;
 import org.jspecify.annotations.Nullable;
 
-/** Finds versions of a key. Knows where they are: the current object apart from all others. */
+/** Finds the versions of a key, whose current object is stored apart from the others. */
 public final class VersionReader {
     private final Reader reader;
     private final BucketId bucket;

@@ -14,7 +14,7 @@ import io.coffer.metaserver.state.bucket.PartitionScope;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.store.Transaction;
 
-/** Changing what is kept beside a version's bytes. */
+/** Changes the metadata of an existing version. */
 final class VersionRules {
     private VersionRules() {}
 
