@@ -12,11 +12,14 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.background.Maintenance;
 import io.coffer.dataserver.background.ObeyedMaps;
 import io.coffer.dataserver.background.SystemGroup;
+import io.coffer.dataserver.chunk.ChunkCounters;
 import io.coffer.dataserver.chunk.ChunkDisk;
 import io.coffer.dataserver.chunk.ChunkMemory;
 import io.coffer.dataserver.chunk.CorruptionListener;
@@ -44,13 +47,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The chunks of one node: its disks, opened and kept in order. */
-public final class DataServer implements AutoCloseable {
+public final class DataServer implements AutoCloseable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(DataServer.class);
+
+    private final MetricSet metrics = new MetricSet();
 
     /** Grows when a disk is mounted later. */
     private final List<ChunkDisk> disks;
@@ -58,7 +62,6 @@ public final class DataServer implements AutoCloseable {
     private final List<Unavailable> unavailable;
     private final Opener opener;
     private final IndexMemory indexMemory;
-    private final ChunkMemory memory;
     private final LocalChunkStore store;
     private final InProcessChunkStore inProcess;
     private final Maintenance maintenance;
@@ -79,7 +82,6 @@ public final class DataServer implements AutoCloseable {
         this.unavailable = new CopyOnWriteArrayList<>(unavailable);
         this.opener = opener;
         this.indexMemory = indexMemory;
-        this.memory = memory;
         this.ticker = surroundings.ticker();
         this.store = new LocalChunkStore(disks, surroundings.corruptions());
         this.inProcess =
@@ -89,6 +91,13 @@ public final class DataServer implements AutoCloseable {
         this.threads = surroundings.threads();
         this.maintenance = new Maintenance(options.maintenance(), ticker, random, threads);
         store.reportRepair(() -> report(0, surroundings.corruptions(), List.of()));
+        metrics.gauge("coffer.index.memory.bytes", "Memory of the disks' indexes", indexMemory::usedBytes);
+        metrics.gauge("coffer.chunk.buffer.bytes", "Memory allocated for chunks in transit", memory::allocatedBytes);
+        metrics.gauge(
+                "coffer.disks.unopened",
+                "Configured disks that are not mounted, belong to another node or cannot be opened",
+                this.unavailable::size);
+        metrics.onScrape(this::measureDisks);
     }
 
     /**
@@ -382,16 +391,30 @@ public final class DataServer implements AutoCloseable {
         maintenance.start(disk);
     }
 
-    public DataServerStats stats() {
+    @Override
+    public MetricSet metrics() {
+        return metrics;
+    }
+
+    /** In the order of {@link #disks}. */
+    public List<ChunkCounters> counters() {
+        return disks.stream().map(ChunkDisk::counters).toList();
+    }
+
+    private void measureDisks(MetricSet now) {
         List<DiskStatus> states = store.disks();
-        return new DataServerStats(
-                IntStream.range(0, states.size())
-                        .mapToObj(i -> new DataServerStats.PerDisk(
-                                states.get(i), disks.get(i).counters()))
-                        .toList(),
-                indexMemory.usedBytes(),
-                memory.allocatedBytes(),
-                unavailable.size());
+        for (int i = 0; i < states.size(); i++) {
+            DiskStatus status = states.get(i);
+            MetricSet disk = now.labelled("disk", status.disk().toString(), "path", status.path());
+            disk.include(disks.get(i).counters());
+            disk.gauge("coffer.disk.total.bytes", "Size of the disk", status::totalBytes);
+            disk.gauge("coffer.disk.free.bytes", "Free space for chunks", status::freeBytes);
+            disk.gauge("coffer.disk.live.bytes", "Bytes of chunks that can be read", status::liveBytes);
+            disk.gauge(
+                    "coffer.disk.healthy",
+                    "1 while the disk reads and writes, else 0",
+                    () -> status.state() == Disk.State.HEALTHY ? 1 : 0);
+        }
     }
 
     /**
@@ -415,7 +438,7 @@ public final class DataServer implements AutoCloseable {
                 pace,
                 queue);
         RepairRate rate = new RepairRate(ticker);
-        store.reportRepair(() -> report(rate.perSecond(engine.done().copiedBytes()), queue, engine.progress()));
+        store.reportRepair(() -> report(rate.perSecond(engine.done().copiedBytes.sum()), queue, engine.progress()));
         return RunningRepair.start(engine, new StrayChunks(node, inProcess, stores, obeyed), copyThreads, threads);
     }
 

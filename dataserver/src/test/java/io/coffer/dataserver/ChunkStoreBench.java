@@ -131,7 +131,7 @@ public class ChunkStoreBench {
 
     @TearDown(Level.Trial)
     public void close() throws Exception {
-        System.out.println(server.stats().disks().getFirst());
+        System.out.println(server.disks().getFirst());
         server.close();
         RealFileSystem.at(System.getProperty("dir", System.getProperty("java.io.tmpdir")))
                 .deleteRecursively("coffer-bench");

@@ -163,7 +163,11 @@ public final class ChunkStoreRates {
             }
             System.out.printf("%d KiB, %d threads%n", size >> 10, writers);
             sums.forEach(rate -> System.out.println("  " + rate));
-            System.out.println("  " + server.stats().disks().getFirst().counters());
+            server.counters()
+                    .getFirst()
+                    .metrics()
+                    .series()
+                    .forEach((series, value) -> System.out.printf("  %s %.0f%n", series.name(), value.getAsDouble()));
         } finally {
             server.close();
             files.deleteRecursively("rates");

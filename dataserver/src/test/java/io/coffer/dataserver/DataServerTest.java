@@ -197,7 +197,7 @@ final class DataServerTest {
         for (int index = 0; index < 3; index++) {
             assertThat(get(address(volume, 5, index), bytes(5).length)).isEqualTo(bytes(5));
         }
-        assertThat(server.stats().disks()).hasSize(3);
+        assertThat(server.counters()).hasSize(3);
         assertThat(server.unavailable()).isEmpty();
     }
 
@@ -339,7 +339,7 @@ final class DataServerTest {
             assertThat(get(chunk, bytes(number).length)).isEqualTo(bytes(number));
         }
         assertThat(repaired).isPositive();
-        assertThat(engine.done().repaired()).isEqualTo(repaired);
+        assertThat(engine.done().repaired.sum()).isEqualTo(repaired);
         assertThat(damaged).hasSizeGreaterThanOrEqualTo(repaired);
     }
 
@@ -354,7 +354,7 @@ final class DataServerTest {
         RepairQueue queue = new RepairQueue(time);
         queue.damaged(address(volume(), 1, 0), "it does not verify");
         RepairEngine engine = engine(queue);
-        run(engine, () -> engine.done().failed() == 1);
+        run(engine, () -> engine.done().failed.sum() == 1);
         assertThat(engine.waitingChunks()).isOne();
     }
 
@@ -437,10 +437,10 @@ final class DataServerTest {
         }
         Awaitility.await().untilAsserted(() -> {
             time.advance(Duration.ofSeconds(1));
-            var counters = server.stats().disks().getFirst().counters();
-            assertThat(counters.erasedRecords()).isGreaterThanOrEqualTo(50);
-            assertThat(counters.freedSegments()).isPositive();
-            assertThat(counters.scrubbedBytes()).isPositive();
+            var counters = server.counters().getFirst();
+            assertThat(counters.erasedRecords.sum()).isGreaterThanOrEqualTo(50);
+            assertThat(counters.freedSegments.sum()).isPositive();
+            assertThat(counters.scrubbedBytes.sum()).isPositive();
         });
         for (long number = 10; number < 60; number += 10) {
             assertThat(get(address(volume, number, 0), bytes(number).length)).isEqualTo(bytes(number));
@@ -473,7 +473,7 @@ final class DataServerTest {
             }
             Awaitility.await()
                     .untilAsserted(() -> assertThat(
-                                    server.stats().disks().get(1).counters().freedSegments())
+                                    server.counters().get(1).freedSegments.sum())
                             .isPositive());
         } finally {
             goOn.countDown();

@@ -222,7 +222,7 @@ final class DiskAdoptionTest {
         DataServer server = start(NEW, "clone", "empty");
         assertThat(server.disks()).extracting(DiskStatus::path).containsExactly("empty");
         assertThat(server.unavailable().getFirst().reason()).contains("may be a copy");
-        assertThat(server.stats().unopenedDisks()).isOne();
+        assertThat(server.metrics().value("coffer.disks.unopened")).isOne();
         assertThatThrownBy(() -> group.tell(new NodeCommand.ReassignDisk(disk, NEW.id())))
                 .hasMessageContaining("NODE_IN_USE");
 

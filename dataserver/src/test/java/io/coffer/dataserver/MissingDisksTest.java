@@ -98,7 +98,7 @@ final class MissingDisksTest {
         missing.look();
         assertThat(served()).hasSize(2).contains(lost);
         assertThat(server.unavailable()).isEmpty();
-        assertThat(server.stats().disks()).hasSize(2);
+        assertThat(server.counters()).hasSize(2);
         assertThat(known.commands()).singleElement().isInstanceOf(RegisterDisk.class);
     }
 

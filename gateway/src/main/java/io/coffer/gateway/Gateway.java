@@ -7,6 +7,8 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.access.auth.AuthSettings;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.encryption.CustomerKeyRule;
@@ -27,9 +29,7 @@ import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.accesslog.AccessLogs;
 import io.coffer.gateway.feature.delivery.PurgeOrders;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
-import io.coffer.gateway.feature.delivery.cache.ObjectCache;
 import io.coffer.gateway.feature.domain.DomainWatch;
-import io.coffer.gateway.store.compression.Compressor;
 import io.coffer.gateway.store.extent.RepairRequests;
 import io.coffer.gateway.store.extent.StandInRounds;
 import io.coffer.gateway.store.kms.RootKeys;
@@ -50,7 +50,8 @@ import java.util.random.RandomGenerator;
  * The entry point of a gateway. It wires the layers between an HTTP server and the given metadata groups and chunk stores, and is stateless
  * except for its caches.
  */
-public final class Gateway {
+public final class Gateway implements Measured {
+    private final MetricSet metrics = new MetricSet();
     private final StoreLayer store;
     private final AccessLayer access;
     private final FeatureLayer features;
@@ -136,6 +137,15 @@ public final class Gateway {
         this.features = new FeatureLayer(settings, parts, store, access);
         this.api = new ApiLayer(settings, parts, store, access, features);
         this.sources = parts.federation();
+        List.of(
+                        store.metadata,
+                        store.places,
+                        store.rootKeys,
+                        access.shares,
+                        features.accessLogs,
+                        features.cache,
+                        api.s3)
+                .forEach(metrics::include);
     }
 
     /** Returns the handler of the S3 address. */
@@ -235,10 +245,6 @@ public final class Gateway {
         return new PurgeOrders(store.metadata).follow(features.cache);
     }
 
-    public ObjectCache.Figures cacheFigures() {
-        return features.cache.figures();
-    }
-
     /** Looks from now on whether the root keys can be used, and keeps them usable. */
     public AutoCloseable watchRootKeys() {
         return store.rootKeys.start();
@@ -256,58 +262,9 @@ public final class Gateway {
         return new ProtocolErrors(api.ids, access.profiles);
     }
 
-    /**
-     * What it has done since the start, for metrics.
-     *
-     * @param hedgedReads of which another copy was asked because the first was slow
-     * @param failedCopies that could not be read
-     * @param degradedWrites that count without a member
-     * @param reroutedWrites that went to another volume because a member failed
-     * @param rebuiltBytes of coded extents that reads computed from other chunks
-     * @param standIns extents that were kept as copies because no coded volume took them
-     * @param codedStandInBytes of such extents that were coded later
-     * @param metadataRepeats calls to metadata groups that were made again
-     * @param metadataUnanswered calls to metadata groups that were given up
-     * @param rewrapScanned rows that were looked at for data keys to be wrapped anew
-     * @param rewrapRenewed data keys' seals that were replaced
-     * @param availableRequests S3 requests that may still begin
-     * @param rootKeyUsable whether the key store's keys could be unwrapped at the last look
-     * @param tokenSeconds how long Vault's token still lives; NaN where none ends
-     */
-    public record Figures(
-            long hedgedReads,
-            long failedCopies,
-            long degradedWrites,
-            long reroutedWrites,
-            long rebuiltBytes,
-            long standIns,
-            long codedStandInBytes,
-            Compressor.Figures compression,
-            long metadataRepeats,
-            long metadataUnanswered,
-            long rewrapScanned,
-            long rewrapRenewed,
-            int availableRequests,
-            boolean rootKeyUsable,
-            double tokenSeconds) {}
-
-    public Figures figures() {
-        return new Figures(
-                store.reader.hedges(),
-                store.reader.failedCopies(),
-                store.degraded.writes(),
-                store.writer.reroutes(),
-                store.reader.rebuiltBytes(),
-                store.writer.standIns(),
-                store.coder.codedBytes(),
-                store.writer.compression(),
-                store.metadata.repeats(),
-                store.metadata.unanswered(),
-                features.rewraps.scanned(),
-                features.rewraps.renewed(),
-                api.s3.availablePermits(),
-                store.rootKeys.isUsable(),
-                store.rootKeys.tokenSeconds());
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 
     /** The cluster map as this gateway sees it. */

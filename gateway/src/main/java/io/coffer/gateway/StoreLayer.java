@@ -21,7 +21,7 @@ import java.time.InstantSource;
 final class StoreLayer {
     final MetadataService metadata;
     final ClusterMapCache maps;
-    final DegradedWrites degraded;
+    final ChunkPlaces places;
     final ObjectReader reader;
     final ObjectWriter writer;
     final StandInCoder coder;
@@ -36,9 +36,9 @@ final class StoreLayer {
         InstantSource clock = parts.clock();
         metadata = new MetadataService(parts.metadata(), clock, parts.random(), settings.metadataDeadline());
         maps = new ClusterMapCache(metadata, clock, parts.map());
-        ChunkPlaces places = new ChunkPlaces(
+        places = new ChunkPlaces(
                 maps, parts.stores(), new MemberHealth(Ticker.SYSTEM), parts.repairs(), settings.location());
-        degraded = new DegradedWrites(metadata);
+        DegradedWrites degraded = new DegradedWrites(metadata);
         reader = new ObjectReader(metadata, places, parts.buffers());
         writer = new ObjectWriter(places, reader, degraded, metadata.idClock(), parts.random(), settings.writes());
         coder = writer.standInCoder(metadata);

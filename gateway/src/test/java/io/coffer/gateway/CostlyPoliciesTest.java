@@ -72,7 +72,8 @@ final class CostlyPoliciesTest {
         }
         assertThat(get(lab, "/lab/" + LONG_KEY)).isEqualTo(404);
         assertThat(get(lab, "/lab/" + LONG_KEY + "b")).isEqualTo(403);
-        assertThat(shares.decisions().figures().running()).isZero();
+        assertThat(shares.decisions().metrics().value("coffer.admission.running"))
+                .isZero();
     }
 
     @Test
@@ -92,12 +93,13 @@ final class CostlyPoliciesTest {
                 {"Statement": {"Effect": "Deny", "Principal": "*", "Action": "s3:GetObject",
                  "Resource": "arn:aws:s3:::lab/*", "Condition": {"StringLike": {"s3:ExistingObjectTag/t": [%s"z"]}}}}""".formatted("\"a*\",".repeat(1000)));
         store.metadata.intercept((_, proceed) -> {
-            held[0] = Math.max(held[0], shares.policies().figures().used());
+            held[0] = Math.max(held[0], shares.policies().metrics().value("coffer.request.memory.bytes"));
             return proceed.get();
         });
         assertThat(get(lab, "/lab/k")).isEqualTo(404);
         assertThat(held[0]).isGreaterThan(200_000);
-        assertThat(shares.policies().figures().used()).isZero();
+        assertThat(shares.policies().metrics().value("coffer.request.memory.bytes"))
+                .isZero();
     }
 
     @Test

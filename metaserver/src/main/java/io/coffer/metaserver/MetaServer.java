@@ -14,20 +14,18 @@ import io.coffer.common.metadata.SystemGroupQuery;
 import io.coffer.common.metadata.cluster.ClusterMapReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.DocumentReply;
-import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.remote.ClusterMapWatch;
 import io.coffer.common.metadata.remote.Connector;
-import io.coffer.common.repair.RepairOutlook;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.ClusterClock;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.background.Background;
-import io.coffer.metaserver.background.BackupHold;
 import io.coffer.metaserver.background.BackupRetention;
 import io.coffer.metaserver.background.Groups;
 import io.coffer.metaserver.background.Heartbeats;
 import io.coffer.metaserver.background.LifecyclePace;
-import io.coffer.metaserver.background.LifecycleTally;
 import io.coffer.metaserver.command.CommandBatcher;
 import io.coffer.metaserver.consensus.ConsensusGroup;
 import io.coffer.metaserver.consensus.CopyChoice;
@@ -75,12 +73,13 @@ import org.jspecify.annotations.Nullable;
  * A metaserver: its members of Raft groups in one directory, which it holds under a lock, and what gathers commands for them.
  * Thread-safe.
  */
-public final class MetaServer implements Closeable {
+public final class MetaServer implements Closeable, Measured {
     private static final String LOCK = "lock";
 
     /** In the directory of the metaserver that founded a cluster: it never does so again. */
     static final String FOUNDED = "founded";
 
+    private final MetricSet metrics = new MetricSet();
     private final MetaServerConfig config;
     private final FileSystem directory;
     private final GroupMembers members;
@@ -99,7 +98,6 @@ public final class MetaServer implements Closeable {
     private final ClusterClock clock;
     private final Ticker ticker;
     private volatile @Nullable ClusterMember cluster;
-    private volatile @Nullable Background background;
 
     /** What to close, the last opened first. */
     private final Deque<Closeable> opened;
@@ -134,6 +132,8 @@ public final class MetaServer implements Closeable {
         opened.push(images);
         this.scrubber = new MetadataScrubber(raft);
         opened.push(scrubber);
+        metrics.include(scrubber);
+        metrics.onScrape(now -> members.all().forEach(member -> GroupMetrics.measure(member, now)));
     }
 
     /**
@@ -143,7 +143,6 @@ public final class MetaServer implements Closeable {
      * @param version of the cluster that the group has reached
      * @param failure why the group has stopped on this server; empty while it runs
      * @param damaged whether files of the group were found damaged on this server
-     * @param load of the commands that came through this server
      */
     public record GroupStatus(
             GroupId group,
@@ -153,7 +152,6 @@ public final class MetaServer implements Closeable {
             int version,
             Optional<Throwable> failure,
             boolean damaged,
-            CommandBatcher.Load load,
             RaftFigures raft) {}
 
     /**
@@ -436,7 +434,6 @@ public final class MetaServer implements Closeable {
                         member.group().version(),
                         member.group().failure(),
                         member.group().damage().isPresent(),
-                        member.batcher().load(),
                         member.group().figures()))
                 .toList();
     }
@@ -512,27 +509,12 @@ public final class MetaServer implements Closeable {
         Background started = Background.start(
                 client(), stores, groups(), clock, ticker, random, policies, heartbeats, pace, lifecycle, retention);
         opened.push(started);
-        background = started;
+        metrics.include(started);
     }
 
-    /** What lifecycle rules have done here; empty before background work began. */
-    public Optional<LifecycleTally.Figures> lifecycle() {
-        return Optional.ofNullable(background).map(Background::lifecycle);
-    }
-
-    /** Orphaned chunks that wait for an operator's word; known to the leader of the system group. Empty before background work began. */
-    public Optional<HeldOrphans> heldOrphans() {
-        return Optional.ofNullable(background).map(Background::heldOrphans);
-    }
-
-    /** The deleted data that are kept for the newest backup; empty before background work began. */
-    public Optional<BackupHold.Figures> keptForBackup() {
-        return Optional.ofNullable(background).map(Background::keptForBackup);
-    }
-
-    /** How far the cluster's repair is; known to the leader of the system group. */
-    public Optional<RepairOutlook> repairOutlook() {
-        return Optional.ofNullable(background).flatMap(Background::repairOutlook);
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 
     /** The groups, as background work sees them. */

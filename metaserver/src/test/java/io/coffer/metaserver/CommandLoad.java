@@ -26,7 +26,6 @@ import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.command.BatchLimits;
-import io.coffer.metaserver.command.CommandBatcher;
 import io.coffer.metaserver.consensus.GroupSpec;
 import io.coffer.metaserver.consensus.Peer;
 import io.coffer.metaserver.consensus.RaftSettings;
@@ -264,7 +263,9 @@ final class CommandLoad {
         AtomicLong done = new AtomicLong();
         long end = System.nanoTime() + seconds * 1_000_000_000L;
         CountDownLatch latch = new CountDownLatch(inFlight);
-        CommandBatcher.Load before = server.status().getLast().load();
+        String group = Integer.toString(server.status().getLast().group().value());
+        long proposalsBefore = server.metrics().value("coffer.metadata.proposals", "group", group);
+        long commandsBefore = server.metrics().value("coffer.metadata.commands", "group", group);
         Map<String, Long> threads = threadMicros();
         long cpu = cpuNanos();
         long began = System.nanoTime();
@@ -292,8 +293,9 @@ final class CommandLoad {
             return;
         }
         double took = (System.nanoTime() - began) / 1e9;
-        CommandBatcher.Load after = server.status().getLast().load();
-        long proposals = Math.max(1, after.proposals() - before.proposals());
+        long commands = server.metrics().value("coffer.metadata.commands", "group", group) - commandsBefore;
+        long proposals =
+                Math.max(1, server.metrics().value("coffer.metadata.proposals", "group", group) - proposalsBefore);
         int count = (int) Math.min(done.get(), samples.length);
         long[] sorted = Arrays.copyOf(samples, count);
         Arrays.sort(sorted);
@@ -305,7 +307,7 @@ final class CommandLoad {
                 sorted[count / 2] / 1e3,
                 sorted[(int) (count * 0.99)] / 1e3,
                 (cpuNanos() - cpu) / 1e3 / done.get(),
-                (double) (after.commands() - before.commands()) / proposals);
+                (double) commands / proposals);
         if (Boolean.getBoolean("threads")) {
             threadMicros().forEach((thread, micros) -> {
                 double each = (micros - threads.getOrDefault(thread, 0L)) / (double) done.get();

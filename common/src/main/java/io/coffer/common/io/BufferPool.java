@@ -1,5 +1,7 @@
 package io.coffer.common.io;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A permit of {@code free} is the right to take one buffer off the stack or, when that is empty, to allocate one; a
  * buffer goes back onto the stack before its permit does. So at most {@code count} buffers ever exist.
  */
-public final class BufferPool {
+public final class BufferPool implements Measured {
     /** Data of a full buffer, and a power of two of the block size of checksums. */
     public static final int DEFAULT_DATA_BYTES = 256 * 1024;
 
@@ -33,6 +35,7 @@ public final class BufferPool {
     /** Direct I/O and the page cache want this; no Linux machine we run on has smaller pages. */
     public static final int ALIGNMENT_BYTES = 4096;
 
+    private final MetricSet metrics = new MetricSet();
     private final int bufferBytes;
     private final int count;
     private final Semaphore free;
@@ -55,6 +58,7 @@ public final class BufferPool {
         this.free = new Semaphore(count, true);
         this.stack = new ByteBuffer[count];
         this.traced = tracing ? ConcurrentHashMap.newKeySet() : null;
+        metrics.gauge("coffer.buffers.in.use", "Buffers of object data that are held now", this::inUse);
     }
 
     /** As many buffers as fit {@code totalBytes}, which must be enough for one. */
@@ -183,6 +187,11 @@ public final class BufferPool {
 
     public int inUse() {
         return count - free.availablePermits();
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 
     /** The most buffers that its users can hold. */

@@ -1,58 +1,36 @@
 package io.coffer.dataserver.chunk;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 
-/** What happened on one disk since it was opened. Thread-safe. */
-public final class ChunkCounters {
-    final LongAdder writtenChunks = new LongAdder();
-    final LongAdder writtenBytes = new LongAdder();
-    final LongAdder reads = new LongAdder();
-    final LongAdder readBytes = new LongAdder();
-    final LongAdder deletes = new LongAdder();
-    final LongAdder corruptions = new LongAdder();
-    final LongAdder erasedRecords = new LongAdder();
-    final LongAdder holeBytes = new LongAdder();
-    final LongAdder movedBytes = new LongAdder();
-    final LongAdder freedSegments = new LongAdder();
-    final LongAdder scrubbedBytes = new LongAdder();
-    final LongAdder repairedChunks = new LongAdder();
+/** The counters of one disk since it was opened. Thread-safe. */
+public final class ChunkCounters implements Measured {
+    private final MetricSet metrics = new MetricSet();
+    public final LongAdder writtenChunks = new LongAdder();
+    public final LongAdder writtenBytes = metrics.counter("coffer.disk.written.bytes", "Bytes written");
+    public final LongAdder reads = new LongAdder();
+    public final LongAdder readBytes = metrics.counter("coffer.disk.read.bytes", "Bytes read for callers");
+    public final LongAdder deletes = metrics.counter("coffer.disk.deletes", "Chunks deleted");
+    public final LongAdder corruptions = metrics.counter("coffer.disk.corruptions", "Chunks found damaged");
+    public final LongAdder erasedRecords = new LongAdder();
+    public final LongAdder holeBytes = new LongAdder();
+    public final LongAdder movedBytes = metrics.counter("coffer.disk.compacted.bytes", "Bytes moved by compaction");
+    public final LongAdder freedSegments = new LongAdder();
+    public final LongAdder scrubbedBytes = metrics.counter("coffer.disk.scrubbed.bytes", "Bytes read to find damage");
+    public final LongAdder repairedChunks = new LongAdder();
 
-    ChunkCounters() {}
+    public final IntSupplier openWriters;
 
-    /** The figures at one moment; all but the last two only grow. */
-    public record Snapshot(
-            long writtenChunks,
-            long writtenBytes,
-            long reads,
-            long readBytes,
-            long deletes,
-            long corruptions,
-            long erasedRecords,
-            long holeBytes,
-            long movedBytes,
-            long freedSegments,
-            long scrubbedBytes,
-            long repairedChunks,
-            long commitGroups,
-            long openWriters,
-            long indexBacklog) {}
+    ChunkCounters(IntSupplier openWriters, LongSupplier syncs) {
+        this.openWriters = openWriters;
+        metrics.counter("coffer.disk.syncs", "Commits of the disk, each for a group of writes", syncs::getAsLong);
+    }
 
-    Snapshot snapshot(long commitGroups, long openWriters, long indexBacklog) {
-        return new Snapshot(
-                writtenChunks.sum(),
-                writtenBytes.sum(),
-                reads.sum(),
-                readBytes.sum(),
-                deletes.sum(),
-                corruptions.sum(),
-                erasedRecords.sum(),
-                holeBytes.sum(),
-                movedBytes.sum(),
-                freedSegments.sum(),
-                scrubbedBytes.sum(),
-                repairedChunks.sum(),
-                commitGroups,
-                openWriters,
-                indexBacklog);
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 }

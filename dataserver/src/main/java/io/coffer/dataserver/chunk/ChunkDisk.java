@@ -56,7 +56,7 @@ public final class ChunkDisk implements AutoCloseable {
     private final RecentEntries recent = new RecentEntries();
     private final HotChunks hot = new HotChunks(DataserverLimits.MAX_HOT_BYTES);
     private final BusyChunks busy = new BusyChunks();
-    private final ChunkCounters counters = new ChunkCounters();
+    private final ChunkCounters counters;
     private final Map<VolumeId, Long> epochs;
     private final DiskDoubts doubts;
     private final ChunkReads reads;
@@ -99,6 +99,7 @@ public final class ChunkDisk implements AutoCloseable {
             epochs.putAll(outcome.epochs());
             indexWriter = new IndexWriter(
                     "index " + directory.path(), index, disk, uses, recent, outcome.nextDead(), shared.threads);
+            counters = new ChunkCounters(busy::count, disk::commitGroups);
             damaged = new DamagedChunks(disk, indexWriter, hot, counters, this::address, shared.corruptions);
             missing = new MissingChunkNotes(id(), index.missing(), indexWriter, shared.corruptions, this::address);
             doubts = new DiskDoubts(disk, uses, indexWriter, damaged, outcome.doubtful());
@@ -551,8 +552,8 @@ public final class ChunkDisk implements AutoCloseable {
         return hangWatch().calls().call(PendingCalls.Kind.WRITE, disk.directory()::storeObeyed);
     }
 
-    public ChunkCounters.Snapshot counters() {
-        return counters.snapshot(disk.commitGroups(), busy.count(), indexWriter.backlog());
+    public ChunkCounters counters() {
+        return counters;
     }
 
     /** The steps that give space back. */

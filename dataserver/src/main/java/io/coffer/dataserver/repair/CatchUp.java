@@ -113,7 +113,7 @@ final class CatchUp implements RepairStep {
         }
         long begun = current.step(grant.bytes());
         MemberProgress now = current.progress();
-        tally.copied(now.copiedBytes() - counted);
+        tally.copiedBytes.add(now.copiedBytes() - counted);
         counted = now.copiedBytes();
         if (begun >= 0) {
             context.budget().use(grant, begun);
@@ -162,14 +162,14 @@ final class CatchUp implements RepairStep {
                         volume.id().value(),
                         now.copiedBytes());
         members.forget(new BehindMembers.Slot(volume.id(), now.index()));
-        tally.finished();
+        tally.finished.increment();
         end(IDLE);
     }
 
     private void postpone(@Nullable String why) {
         BehindMembers.Slot failed = slot;
         if (failed != null) {
-            tally.postponed();
+            tally.postponed.increment();
             if (members.isNewObstacle(failed, String.valueOf(why))) {
                 LOG.info(
                         "member {} of volume {} stays behind for now: {}",

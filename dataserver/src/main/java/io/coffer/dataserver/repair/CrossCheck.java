@@ -206,7 +206,7 @@ final class CrossCheck implements RepairStep {
     private void end(Check check) {
         dueNanos.put(check.volumeOnDisk, context.ticker().nanos() + (check.incomplete ? RETRY : period).toNanos());
         if (!check.incomplete) {
-            tally.crossChecked();
+            tally.crossChecked.increment();
         }
         current = null;
     }
@@ -221,7 +221,7 @@ final class CrossCheck implements RepairStep {
                 if (!queue.add(suspect.missing(), false)) {
                     return false;
                 }
-                tally.missing();
+                tally.missing.increment();
                 LOG.warn(
                         "extent {} of volume {} is missing on disk {}, and is on disk {}",
                         suspect.missing().extent(),

@@ -75,7 +75,7 @@ final class QueuedRepairs implements RepairStep {
 
     private void settle(RepairQueue.Entry entry, ChunkRepair.Result result) {
         switch (result) {
-            case REPAIRED -> tally.repaired();
+            case REPAIRED -> tally.repaired.increment();
             case GONE -> countFailure(entry, "too little of it is on other disks");
             case NOT_OURS -> countFailure(entry, "its volume is elsewhere");
             case NOT_NOW -> {
@@ -93,7 +93,7 @@ final class QueuedRepairs implements RepairStep {
     /** Counts and logs only the first failure of a chunk. */
     private void countFailure(RepairQueue.Entry entry, String why) {
         if (entry.attempts() == 0) {
-            tally.failed();
+            tally.failed.increment();
             LOG.warn(
                     "extent {} on disk {} isn't repaired: {}",
                     entry.chunk().extent(),

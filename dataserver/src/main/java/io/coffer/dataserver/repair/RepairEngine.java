@@ -5,6 +5,8 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.MemberProgress;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.BufferPool;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.dataserver.background.SystemGroup;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
  * It starts no threads: the caller runs each of the {@link #steps} on its own thread, or runs them in turn. Any thread may read the
  * statistics.
  */
-public final class RepairEngine {
+public final class RepairEngine implements Measured {
     /** The number of members that catch up concurrently. */
     private static final int MEMBERS_AT_A_TIME = 4;
 
@@ -36,6 +38,7 @@ public final class RepairEngine {
     /** The maximum number of concurrent copies. With a thread for each, copies from a hung node block no others. */
     static final int MAX_COPIES = MEMBERS_AT_A_TIME * Comparison.COPIES_AT_A_TIME + QueuedRepairs.AT_A_TIME;
 
+    private final MetricSet metrics = new MetricSet();
     private final RepairContext context;
     private final RepairQueue queue;
     private final BehindMembers behind;
@@ -105,6 +108,17 @@ public final class RepairEngine {
         this.steps = Stream.concat(
                         catchUps.stream(), Stream.of(losses, new QueuedRepairs(context, queue, tally), crossCheck))
                 .toList();
+        metrics.include(tally);
+        metrics.gauge(
+                "coffer.repair.waiting", "Damaged and missing chunks that wait to be rebuilt", this::waitingChunks);
+        metrics.gauge(
+                "coffer.catchup.members.behind",
+                "Volume members on this node that lack chunks",
+                () -> behind.count(context.maps().get()));
+        metrics.gauge(
+                "coffer.catchup.left.bytes",
+                "Bytes that resynchronising members still lack; NaN until they are counted",
+                this::leftBytes);
     }
 
     /** Returns the steps. Each must be run by one thread at a time. */
@@ -117,9 +131,10 @@ public final class RepairEngine {
         return catchUps.stream().map(CatchUp::progress).filter(Objects::nonNull).toList();
     }
 
-    /** Counts this node's members that are behind in the map. */
-    public int waitingMembers() {
-        return behind.count(context.maps().get());
+    private double leftBytes() {
+        return progress().stream()
+                .mapToDouble(member -> member.leftBytes() == MemberProgress.UNKNOWN ? Double.NaN : member.leftBytes())
+                .sum();
     }
 
     /** Counts the single chunks that wait for repair. */
@@ -127,7 +142,12 @@ public final class RepairEngine {
         return queue.backlog();
     }
 
-    public RepairTally.Done done() {
-        return tally.done();
+    public RepairTally done() {
+        return tally;
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 }

@@ -1,73 +1,30 @@
 package io.coffer.dataserver.repair;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What a node's repair has done since the start. Thread-safe. */
-public final class RepairTally {
-    private final LongAdder copiedBytes = new LongAdder();
-    private final LongAdder finished = new LongAdder();
-    private final LongAdder postponed = new LongAdder();
-    private final LongAdder repaired = new LongAdder();
-    private final LongAdder failed = new LongAdder();
-    private final LongAdder missing = new LongAdder();
-    private final LongAdder crossChecked = new LongAdder();
+/** The counters that the steps of a node's repair share. Thread-safe. */
+public final class RepairTally implements Measured {
+    private final MetricSet metrics = new MetricSet();
+    public final LongAdder copiedBytes =
+            metrics.counter("coffer.catchup.copied.bytes", "Bytes copied to members that were behind");
+    public final LongAdder finished =
+            metrics.counter("coffer.catchup.members.done", "Volume members that were resynchronised");
+    public final LongAdder postponed =
+            metrics.counter("coffer.catchup.postponed", "Resynchronisations that must be retried");
+    public final LongAdder repaired =
+            metrics.counter("coffer.repair.done", "Damaged and missing chunks that were rebuilt");
+    public final LongAdder failed =
+            metrics.counter("coffer.repair.failed", "Damaged and missing chunks that could not be rebuilt at once");
+    public final LongAdder missing = metrics.counter(
+            "coffer.crosscheck.missing",
+            "Chunks that were missing on a member that counted as complete, found by comparing it");
+    public final LongAdder crossChecked =
+            metrics.counter("coffer.crosscheck.members", "Volume members that were compared with their peers");
 
-    /**
-     * How much that is.
-     *
-     * @param copiedBytes to members that were behind
-     * @param finished members that were behind and have everything now
-     * @param postponed attempts at members that have to be made again
-     * @param repaired single chunks
-     * @param failed single chunks that nobody could provide
-     * @param missing chunks that only a cross-check found
-     * @param crossChecked members that were compared with others that count as complete, too
-     */
-    public record Done(
-            long copiedBytes,
-            long finished,
-            long postponed,
-            long repaired,
-            long failed,
-            long missing,
-            long crossChecked) {}
-
-    void copied(long bytes) {
-        copiedBytes.add(bytes);
-    }
-
-    void finished() {
-        finished.increment();
-    }
-
-    void postponed() {
-        postponed.increment();
-    }
-
-    void repaired() {
-        repaired.increment();
-    }
-
-    void failed() {
-        failed.increment();
-    }
-
-    void missing() {
-        missing.increment();
-    }
-
-    void crossChecked() {
-        crossChecked.increment();
-    }
-
-    Done done() {
-        return new Done(
-                copiedBytes.sum(),
-                finished.sum(),
-                postponed.sum(),
-                repaired.sum(),
-                failed.sum(),
-                missing.sum(),
-                crossChecked.sum());
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 }

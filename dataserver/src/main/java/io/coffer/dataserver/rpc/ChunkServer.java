@@ -8,6 +8,8 @@ import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.dataserver.chunk.LocalChunkStore;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -28,14 +30,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Serves this node's chunks to the other processes. See docs/internals/chunk-transport.md. */
-public final class ChunkServer implements AutoCloseable {
+public final class ChunkServer implements AutoCloseable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkServer.class);
     private static final int BACKLOG = 1024;
     private static final int FLUSHES_TOGETHER = 64;
@@ -60,26 +61,19 @@ public final class ChunkServer implements AutoCloseable {
     private final Channel listening;
     private volatile Set<NodeId> dismissed = Set.of();
 
-    /**
-     * The server's current load and totals.
-     *
-     * @param writeBytes reserved for writes, out of {@code maxWriteBytes}
-     * @param readBytes being sent to callers, out of {@code maxReadBytes}
-     * @param requests the accepted requests
-     * @param turnedAway the requests refused because of overload
-     */
-    public record Load(
-            int connections,
-            int streams,
-            long writeBytes,
-            long maxWriteBytes,
-            long readBytes,
-            long maxReadBytes,
-            long requests,
-            long turnedAway) {}
-
     private ChunkServer(ChunkService service, InetSocketAddress address, @Nullable SslContext tls) throws IOException {
         this.service = service;
+        MetricSet metrics = service.metrics();
+        metrics.gauge("coffer.chunks.connections", "Connections of callers", connections::size);
+        metrics.gauge("coffer.chunks.streams", "Requests in progress", service.streams()::used);
+        metrics.gauge("coffer.chunks.write.budget.used.bytes", "Memory reserved for writes", service.writing()::used);
+        metrics.gauge(
+                "coffer.chunks.write.budget.bytes", "The limit of memory for writes", service.options()::writeBytes);
+        metrics.gauge(
+                "coffer.chunks.read.budget.used.bytes",
+                "Bytes read that are on their way to callers",
+                service.reading()::used);
+        metrics.gauge("coffer.chunks.read.budget.bytes", "The limit of memory for reads", service.options()::readBytes);
         this.eventLoops =
                 ChunkTransport.BEST.eventLoops(service.options().eventLoops(), new NamedThreads("chunk-server"));
         boolean bound = false;
@@ -125,6 +119,7 @@ public final class ChunkServer implements AutoCloseable {
             ChunkServerOptions options)
             throws IOException {
         BooleanSupplier severalDisks = () -> store.diskIds().size() > 1;
+        MetricSet metrics = new MetricSet();
         ChunkService service = new ChunkService(
                 cluster,
                 node,
@@ -135,8 +130,9 @@ public final class ChunkServer implements AutoCloseable {
                 new DiskBudget(options.writeBytes(), severalDisks),
                 new DiskBudget(options.readBytes(), severalDisks),
                 new DiskBudget(options.maxStreams(), severalDisks),
-                new LongAdder(),
-                new LongAdder());
+                metrics.counter("coffer.chunks.requests", "Requests accepted"),
+                metrics.counter("coffer.chunks.turned.away", "Requests refused during overload or shutdown"),
+                metrics);
         return new ChunkServer(service, address, tls);
     }
 
@@ -184,16 +180,9 @@ public final class ChunkServer implements AutoCloseable {
         return (InetSocketAddress) listening.localAddress();
     }
 
-    public Load load() {
-        return new Load(
-                connections.size(),
-                Math.toIntExact(service.streams().used()),
-                service.writing().used(),
-                service.options().writeBytes(),
-                service.reading().used(),
-                service.options().readBytes(),
-                service.requests().sum(),
-                service.turnedAway().sum());
+    @Override
+    public MetricSet metrics() {
+        return service.metrics();
     }
 
     /** Closes the connections of these nodes, and takes no more of them: they were removed from the cluster. */

@@ -2,6 +2,7 @@ package io.coffer.dataserver.rpc;
 
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.dataserver.chunk.LocalChunkStore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
@@ -29,7 +30,8 @@ record ChunkService(
         DiskBudget reading,
         DiskBudget streams,
         LongAdder requests,
-        LongAdder turnedAway) {
+        LongAdder turnedAway,
+        MetricSet metrics) {
 
     DiskThreads threads() {
         return dispatching.threads();

@@ -82,7 +82,7 @@ public abstract class ChunkStoreContract {
     private void awaitNoWriters() {
         await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(2))
-                .until(() -> store.disk.counters().openWriters() == 0);
+                .until(() -> store.disk.counters().openWriters.getAsInt() == 0);
     }
 
     private void refusesToCreate(ChunkError error, ChunkDescriptor descriptor) {
@@ -448,8 +448,8 @@ public abstract class ChunkStoreContract {
         for (int i = 0; i < 500; i++) {
             assertThat(store.get(store.address(i), 1000 + i * 20)).isEqualTo(OpenStore.bytes(i, 1000 + i * 20));
         }
-        assertThat(store.disk.counters().commitGroups()).isLessThanOrEqualTo(500);
-        assertThat(store.disk.counters().writtenChunks()).isEqualTo(500);
+        assertThat(store.disk.counters().metrics().value("coffer.disk.syncs")).isLessThanOrEqualTo(500);
+        assertThat(store.disk.counters().writtenChunks.sum()).isEqualTo(500);
     }
 
     @Test

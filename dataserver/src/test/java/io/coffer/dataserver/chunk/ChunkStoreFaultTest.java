@@ -492,7 +492,7 @@ final class ChunkStoreFaultTest {
         store.store.list(store.id(), null, Long.MAX_VALUE, 1);
         scrubRound();
         assertThat(store.damaged).isEmpty();
-        assertThat(store.disk.counters().scrubbedBytes()).isGreaterThanOrEqualTo(800_000);
+        assertThat(store.disk.counters().scrubbedBytes.sum()).isGreaterThanOrEqualTo(800_000);
         String path = segmentWithData();
         long record = 106_496;
         try (StorageFile file = sound.open(path, OpenMode.READ_WRITE)) {

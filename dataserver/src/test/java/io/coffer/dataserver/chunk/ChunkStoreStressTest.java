@@ -80,8 +80,8 @@ final class ChunkStoreStressTest {
             }
             assertThat(store.store.list(store.id(), null, Long.MAX_VALUE, 10_000))
                     .hasSize(there.size());
-            assertThat(store.disk.counters().movedBytes()).isPositive();
-            assertThat(store.disk.counters().freedSegments()).isPositive();
+            assertThat(store.disk.counters().movedBytes.sum()).isPositive();
+            assertThat(store.disk.counters().freedSegments.sum()).isPositive();
         }
     }
 

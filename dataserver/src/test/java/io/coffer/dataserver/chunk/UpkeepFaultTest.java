@@ -203,7 +203,7 @@ final class UpkeepFaultTest {
         FaultRule rule = files.inject(Operation.PUNCH_HOLE, new Fault.NoSpace());
         store.tidy();
         assertThat(rule.fired()).isPositive();
-        assertThat(store.disk.counters().erasedRecords()).isEqualTo(1);
+        assertThat(store.disk.counters().erasedRecords.sum()).isEqualTo(1);
         assertThat(store.store.disks().getFirst().state()).isEqualTo(Disk.State.HEALTHY);
         put(1, 2);
         assertReadable(1);
@@ -252,8 +252,8 @@ final class UpkeepFaultTest {
         assertThat(rule.fired()).isPositive();
         assertThat(store.damaged).containsOnly(store.address(victim));
         assertThat(store.store.disks().getFirst().state()).isEqualTo(Disk.State.HEALTHY);
-        assertThat(store.disk.counters().freedSegments()).isGreaterThanOrEqualTo(segments - 1);
-        assertThat(store.disk.counters().scrubbedBytes()).isGreaterThan(3L * kept.size() * LENGTH);
+        assertThat(store.disk.counters().freedSegments.sum()).isGreaterThanOrEqualTo(segments - 1);
+        assertThat(store.disk.counters().scrubbedBytes.sum()).isGreaterThan(3L * kept.size() * LENGTH);
         for (int number : kept) {
             if (number != victim) {
                 assertReadable(number);

@@ -201,7 +201,7 @@ final class RepairEngineTest {
         for (int number = 0; number < 64; number++) {
             assertIsHere(1, number);
         }
-        assertThat(engine.done().copiedBytes()).isEqualTo(64L * CHUNK_BYTES);
+        assertThat(engine.done().copiedBytes.sum()).isEqualTo(64L * CHUNK_BYTES);
     }
 
     @Test
@@ -226,7 +226,7 @@ final class RepairEngineTest {
                                 gone.getLast().behindSince(5))));
         RepairEngine engine = engine();
 
-        runUntil(engine, () -> engine.done().postponed() > 3);
+        runUntil(engine, () -> engine.done().postponed.sum() > 3);
         assertIsHere(1, 7);
         assertThat(caughtUp()).isEmpty();
 
@@ -246,11 +246,11 @@ final class RepairEngineTest {
         add(2, mine().behindSince(Member.BEHIND_FROM_THE_START), other);
         RepairEngine engine = engine();
 
-        runUntil(engine, () -> engine.done().postponed() > 5);
+        runUntil(engine, () -> engine.done().postponed.sum() > 5);
         assertThat(caughtUp()).isEmpty();
 
         time.advance(UnreadableExtents.PATIENCE);
-        runUntil(engine, () -> engine.done().postponed() > 12);
+        runUntil(engine, () -> engine.done().postponed.sum() > 12);
 
         assertThat(caughtUp()).extracting(MemberCaughtUp::volume).containsExactly(new VolumeId(1));
     }
@@ -264,7 +264,7 @@ final class RepairEngineTest {
         engine.steps().getFirst().step(); // lists
         otherIsAway = true;
 
-        runUntil(engine, () -> engine.done().postponed() > 0 || !caughtUp().isEmpty());
+        runOneAttempt(engine);
         assertThat(caughtUp()).isEmpty();
 
         otherIsAway = false;
@@ -309,7 +309,7 @@ final class RepairEngineTest {
                             List.of(mine().behindSince(5), new Member(THERE, there.id()), missed, away)));
             RepairEngine engine = engine();
 
-            runUntil(engine, () -> engine.done().postponed() > 0 || !caughtUp().isEmpty());
+            runOneAttempt(engine);
             assertThat(caughtUp()).isEmpty();
 
             metadata.tell(new SetNodeState(away.node(), Node.State.LOST));
@@ -346,7 +346,7 @@ final class RepairEngineTest {
         RepairEngine engine = engine();
         runUntil(engine, () -> engine.waitingChunks() == 0);
         assertThat(together.getCount()).isZero();
-        assertThat(engine.done().repaired()).isEqualTo(32);
+        assertThat(engine.done().repaired.sum()).isEqualTo(32);
     }
 
     @Test
@@ -356,7 +356,7 @@ final class RepairEngineTest {
         otherIsAway = true;
         queue.missing(chunk(here, 1, 1));
         RepairEngine engine = engine();
-        runUntil(engine, () -> engine.done().failed() == 1);
+        runUntil(engine, () -> engine.done().failed.sum() == 1);
         time.advance(Duration.ofHours(5));
         runUntil(engine, () -> true);
         assertThat(engine.waitingChunks()).isEqualTo(1);
@@ -373,8 +373,8 @@ final class RepairEngineTest {
         queue.missing(chunk(here, 1, 2)); // deleted everywhere
         RepairEngine engine = engine();
         runUntil(engine, () -> engine.waitingChunks() == 0);
-        assertThat(engine.done().repaired()).isZero();
-        assertThat(engine.done().failed()).isEqualTo(1);
+        assertThat(engine.done().repaired.sum()).isZero();
+        assertThat(engine.done().failed.sum()).isEqualTo(1);
         assertThat(here.store.has(chunk(here, 1, 2))).isFalse();
     }
 
@@ -385,7 +385,7 @@ final class RepairEngineTest {
         queue.missing(chunk(here, 1, 1));
         RepairEngine engine = engine();
         runUntil(engine, () -> engine.waitingChunks() == 0);
-        assertThat(engine.done().repaired()).isZero();
+        assertThat(engine.done().repaired.sum()).isZero();
         assertThat(here.store.has(chunk(here, 1, 1))).isFalse();
     }
 
@@ -400,11 +400,11 @@ final class RepairEngineTest {
         }
         put(here, 1, 30); // only here: the other node's repair sees to it
         RepairEngine engine = engine();
-        runUntil(engine, () -> engine.done().crossChecked() > 0);
-        runUntil(engine, () -> engine.done().repaired() == 1);
+        runUntil(engine, () -> engine.done().crossChecked.sum() > 0);
+        runUntil(engine, () -> engine.done().repaired.sum() == 1);
         assertIsHere(1, 7);
         assertIsHere(1, 30);
-        assertThat(engine.done().missing()).isEqualTo(1);
+        assertThat(engine.done().missing.sum()).isEqualTo(1);
     }
 
     private void loseSegmentOf(long volume, long number) throws Exception {
@@ -428,7 +428,7 @@ final class RepairEngineTest {
         RepairEngine engine = engine();
         otherIsAway = true;
         loseSegmentOf(4, 4);
-        runUntil(engine, () -> engine.done().postponed() > 2);
+        runUntil(engine, () -> engine.done().postponed.sum() > 2);
         assertThat(onTheMap(4).isBehindFromTheStart()).isTrue();
         otherIsAway = false;
         runUntil(engine, () -> !caughtUp().isEmpty());
@@ -477,7 +477,9 @@ final class RepairEngineTest {
         here.disk.reportDamaged();
         here.missing.forEach(queue::missing);
         RepairEngine engine = engine();
-        runUntil(engine, () -> engine.done().repaired() == 1 && engine.done().failed() == 1);
+        runUntil(
+                engine,
+                () -> engine.done().repaired.sum() == 1 && engine.done().failed.sum() == 1);
         assertThat(here.store.has(chunk(here, 1, 1))).isTrue();
         assertThat(engine.waitingChunks()).isPositive();
         here.store.delete(chunk(here, 1, 2));
@@ -518,7 +520,7 @@ final class RepairEngineTest {
                 new NodeRegistration(new SystemGroup(metadata, time, new Random(2)), there.store);
         registration.learnEpochs(THERE);
         RepairEngine engine = engine();
-        runUntil(engine, () -> engine.done().postponed() > 0 || !caughtUp().isEmpty());
+        runOneAttempt(engine);
         assertThat(caughtUp()).isEmpty();
         registration.run(new Node(THERE, "", ""));
         runUntil(engine, () -> onTheMap(1).isCurrent());
@@ -533,7 +535,7 @@ final class RepairEngineTest {
         engine.steps().getFirst().step(); // fences and lists
         there.store.delete(chunk(there, 1, 7)); // an old image
         there.store.refuseChanges(true);
-        runUntil(engine, () -> engine.done().postponed() > 0 || !caughtUp().isEmpty());
+        runOneAttempt(engine);
         assertThat(caughtUp()).isEmpty();
     }
 
@@ -560,7 +562,7 @@ final class RepairEngineTest {
         metadata.given().disk(new Disk(there.id(), THERE, "/d", Disk.State.FAILED, 1, 1));
         otherIsAway = true;
         RepairEngine engine = engine();
-        runUntil(engine, () -> engine.done().postponed() > 0 || !caughtUp().isEmpty());
+        runOneAttempt(engine);
         assertThat(caughtUp()).isEmpty();
         otherIsAway = false;
         runUntil(engine, () -> !caughtUp().isEmpty());
@@ -575,14 +577,14 @@ final class RepairEngineTest {
         RepairStep crossCheck = engine.steps().getLast();
         crossCheck.step(); // decides when
         time.advance(Duration.ofDays(7));
-        while (engine.done().crossChecked() == 0) {
+        while (engine.done().crossChecked.sum() == 0) {
             crossCheck.step();
         }
         there.store.delete(chunk(there, 1, 1)); // the reclaimer comes to the other member
         time.advance(Duration.ofMinutes(5));
         crossCheck.step();
         assertThat(engine.waitingChunks()).isZero();
-        assertThat(engine.done().missing()).isZero();
+        assertThat(engine.done().missing.sum()).isZero();
         assertThat(failure(chunk(here, 1, 1))).isEqualTo(ChunkError.NOT_FOUND);
     }
 
@@ -593,5 +595,9 @@ final class RepairEngineTest {
         } catch (ChunkException e) {
             return e.error();
         }
+    }
+
+    private void runOneAttempt(RepairEngine engine) throws InterruptedException {
+        runUntil(engine, () -> engine.done().postponed.sum() > 0 || !caughtUp().isEmpty());
     }
 }

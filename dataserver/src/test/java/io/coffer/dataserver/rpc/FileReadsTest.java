@@ -65,13 +65,16 @@ final class FileReadsTest {
             store.put(chunk, bytes);
             // Long ones were written past the page cache: the first read is the dataserver's.
             assertThat(read(chunk, 0, length)).isEqualTo(bytes);
-            long before = wire.stores.fileBytes();
+            long before = wire.stores.metrics().value("coffer.reads.file.bytes");
             assertThat(read(chunk, 0, length)).isEqualTo(bytes);
             int offset = random.nextInt(length + 1);
             int some = random.nextInt(length - offset + 1);
             assertThat(read(chunk, offset, some)).isEqualTo(part(bytes, offset, some));
-            assumeTrue(length == 0 || wire.stores.fileBytes() > 0, "this system can't tell what is in the page cache");
-            assertThat(wire.stores.fileBytes() - before).isEqualTo(length + some);
+            assumeTrue(
+                    length == 0 || wire.stores.metrics().value("coffer.reads.file.bytes") > 0,
+                    "this system can't tell what is in the page cache");
+            assertThat(wire.stores.metrics().value("coffer.reads.file.bytes") - before)
+                    .isEqualTo(length + some);
         }
     }
 
@@ -84,7 +87,9 @@ final class FileReadsTest {
         assertThat(wire.chunks().readCached(chunk, 0, target)).isFalse();
         read(chunk, 0, bytes.length);
         read(chunk, 0, bytes.length);
-        assumeTrue(wire.stores.fileBytes() > 0, "this system can't tell what is in the page cache");
+        assumeTrue(
+                wire.stores.metrics().value("coffer.reads.file.bytes") > 0,
+                "this system can't tell what is in the page cache");
 
         assertThat(wire.chunks().readCached(chunk, 0, target)).isTrue();
         assertThat(target.flip()).isEqualTo(ByteBuffer.wrap(bytes));

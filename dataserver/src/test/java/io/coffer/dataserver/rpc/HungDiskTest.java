@@ -118,13 +118,14 @@ final class HungDiskTest {
             ChunkStore chunks = wire.chunks();
             int readers = 100;
             callAtOnce(readers, i -> chunks.read(hung.address(i % CHUNKS), 0, ByteBuffer.allocate(CHUNK_BYTES)));
-            await().until(() -> wire.server.load().streams() == readers);
+            await().until(() -> wire.server.metrics().value("coffer.chunks.streams") == readers);
             requireHealthyReads(chunks);
             write(chunks, healthy, 100);
 
             interruptCallers();
             // Only those that the disk has begun are still there.
-            await().until(() -> wire.server.load().streams() <= ChunkServerOptions.DEFAULT.threadsPerDisk());
+            await().until(() -> wire.server.metrics().value("coffer.chunks.streams")
+                    <= ChunkServerOptions.DEFAULT.threadsPerDisk());
             requireHealthyReads(chunks);
             answering.countDown();
             wire.awaitNothingHeld();
@@ -155,10 +156,10 @@ final class HungDiskTest {
             assertThat(errors).contains(ChunkError.OVERLOADED);
 
             interruptCallers();
-            await().until(() -> wire.server.load().streams() <= options.threadsPerDisk());
+            await().until(() -> wire.server.metrics().value("coffer.chunks.streams") <= options.threadsPerDisk());
             answering.countDown();
             wire.awaitNothingHeld();
-            await().until(() -> hung.disk.counters().openWriters() == 0);
+            await().until(() -> hung.disk.counters().openWriters.getAsInt() == 0);
         }
     }
 

@@ -87,7 +87,7 @@ final class RemoteChunkStoresTest {
             ChunkStore second = stores.of(OpenStore.NODE).orElseThrow();
             assertThat(second).isNotSameAs(first);
             assertThat(second.disks()).hasSize(1);
-            await().until(() -> server.load().connections() == 0);
+            await().until(() -> server.metrics().value("coffer.chunks.connections") == 0);
             assertUnavailable(first);
         }
     }
@@ -99,7 +99,7 @@ final class RemoteChunkStoresTest {
         assertThat(gone.disks()).hasSize(1);
         show(node(OTHER, Node.Role.DATASERVER, at(server)));
         assertThat(stores.of(OTHER)).isPresent();
-        await().until(() -> server.load().connections() == 0);
+        await().until(() -> server.metrics().value("coffer.chunks.connections") == 0);
         assertUnavailable(gone);
     }
 

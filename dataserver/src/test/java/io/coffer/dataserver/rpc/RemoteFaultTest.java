@@ -69,7 +69,7 @@ final class RemoteFaultTest {
     }
 
     private void awaitNoWriters() {
-        await().until(() -> store.disk.counters().openWriters() == 0);
+        await().until(() -> store.disk.counters().openWriters.getAsInt() == 0);
     }
 
     @Test
@@ -79,12 +79,12 @@ final class RemoteFaultTest {
             ChunkStore chunks = wire.chunks();
             wire.server.dismiss(Set.of(OpenStore.NODE));
             put(chunks, store.address(1), bytes);
-            assertThat(wire.server.load().connections()).isPositive();
+            assertThat(wire.server.metrics().value("coffer.chunks.connections")).isPositive();
 
             wire.server.dismiss(Set.of(OpenStore.NODE, Wire.CALLER));
 
-            await().untilAsserted(
-                            () -> assertThat(wire.server.load().connections()).isZero());
+            await().untilAsserted(() -> assertThat(wire.server.metrics().value("coffer.chunks.connections"))
+                    .isZero());
             assertThat(failureOf(() -> read(chunks, store.address(1), 10))).isEqualTo(ChunkError.UNAVAILABLE);
         }
     }
@@ -115,7 +115,7 @@ final class RemoteFaultTest {
             try (ChunkServer again = Wire.serve(store.store, null, ChunkServerOptions.DEFAULT, port)) {
                 await().ignoreExceptions().untilAsserted(() -> put(chunks, store.address(3), bytes));
                 assertThat(read(chunks, store.address(3), bytes.length)).isEqualTo(bytes);
-                assertThat(again.load().connections()).isPositive();
+                assertThat(again.metrics().value("coffer.chunks.connections")).isPositive();
             }
         }
     }
@@ -163,7 +163,7 @@ final class RemoteFaultTest {
             wire.server.close();
             await().until(() -> failureOf(() -> read(chunks, store.address(1), 1000)) == ChunkError.UNAVAILABLE);
             try (ChunkServer again = Wire.serve(store.store, null, ChunkServerOptions.DEFAULT, port)) {
-                await().until(() -> again.load().connections() > 0);
+                await().until(() -> again.metrics().value("coffer.chunks.connections") > 0);
                 await().ignoreExceptions()
                         .untilAsserted(() ->
                                 assertThat(read(chunks, store.address(1), 1000)).isEqualTo(OpenStore.bytes(1, 1000)));
@@ -271,7 +271,8 @@ final class RemoteFaultTest {
             files.inject(Attempt.Operation.WRITE, new Fault.Before(() -> awaitLatch(fast)))
                     .times(1);
             assertThat(failureOf(() -> slow.write(ByteBuffer.wrap(bytes)))).isEqualTo(ChunkError.UNAVAILABLE);
-            assertThat(wire.server.load().writeBytes()).isEqualTo(window);
+            assertThat(wire.server.metrics().value("coffer.chunks.write.budget.used.bytes"))
+                    .isEqualTo(window);
             // The same connection, as there is one for bulk only.
             assertThat(read(chunks, store.address(1), 200_000)).isEqualTo(OpenStore.bytes(1, 200_000));
             fast.countDown();
@@ -352,11 +353,12 @@ final class RemoteFaultTest {
                     }
                 }));
             }
-            await().until(() -> slow.server.load().readBytes() >= perConnection - (256 << 10));
+            await().until(() ->
+                    slow.server.metrics().value("coffer.chunks.read.budget.used.bytes") >= perConnection - (256 << 10));
             assertThat(read(other.chunks(), store.address(1), bytes.length)).isEqualTo(bytes);
             // The other caller may have its last bytes before the server hears that they have left.
-            await().untilAsserted(
-                            () -> assertThat(slow.server.load().readBytes()).isLessThanOrEqualTo(perConnection));
+            await().untilAsserted(() -> assertThat(slow.server.metrics().value("coffer.chunks.read.budget.used.bytes"))
+                    .isLessThanOrEqualTo(perConnection));
             for (Thread reader : readers) {
                 reader.join();
             }
@@ -377,7 +379,7 @@ final class RemoteFaultTest {
             AtomicReference<@Nullable ChunkError> error = new AtomicReference<>();
             Thread reader = Thread.ofVirtual()
                     .start(() -> error.set(failureOf(() -> read(wire.chunks(), store.address(1), bytes.length))));
-            await().until(() -> wire.server.load().readBytes() > 0);
+            await().until(() -> wire.server.metrics().value("coffer.chunks.read.budget.used.bytes") > 0);
             reader.interrupt();
             reader.join();
             assertThat(error.get()).isEqualTo(ChunkError.UNAVAILABLE);

@@ -160,7 +160,7 @@ final class ServerConnectionSeededTest {
                 }
             }
             wire.awaitNothingHeld();
-            assertThat(store.disk.counters().openWriters())
+            assertThat(store.disk.counters().openWriters.getAsInt())
                     .as("-Dseed=%d", SEED)
                     .isZero();
             store.called = wire.chunks();

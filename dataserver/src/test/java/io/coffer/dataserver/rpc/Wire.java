@@ -102,9 +102,11 @@ final class Wire implements AutoCloseable {
     /** What the server holds goes back when its streams are over. */
     void awaitNothingHeld() {
         await().untilAsserted(() -> {
-            assertThat(server.load().streams()).isZero();
-            assertThat(server.load().writeBytes()).isZero();
-            assertThat(server.load().readBytes()).isZero();
+            assertThat(server.metrics().value("coffer.chunks.streams")).isZero();
+            assertThat(server.metrics().value("coffer.chunks.write.budget.used.bytes"))
+                    .isZero();
+            assertThat(server.metrics().value("coffer.chunks.read.budget.used.bytes"))
+                    .isZero();
         });
     }
 

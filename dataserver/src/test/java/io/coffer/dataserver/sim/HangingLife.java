@@ -182,9 +182,9 @@ public final class HangingLife implements Simulation.Scenario {
         simulation.sleep(LONGEST_CALL);
         assertThat(server.disks()).allMatch(status -> status.state() == Disk.State.HEALTHY);
         join(List.of(client(this::writeToBoth)));
-        assertThat(server.stats().disks())
+        assertThat(server.counters())
                 .as("writers that were given up are closed")
-                .allMatch(disk -> disk.counters().openWriters() == 0);
+                .allMatch(disk -> disk.openWriters.getAsInt() == 0);
     }
 
     private void writeToBoth() throws Exception {

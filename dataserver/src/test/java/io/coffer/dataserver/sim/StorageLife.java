@@ -9,7 +9,6 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.sim.Simulation;
 import io.coffer.dataserver.DataServer;
 import io.coffer.dataserver.DataServerOptions;
-import io.coffer.dataserver.DataServerStats;
 import io.coffer.dataserver.background.MaintenanceRates;
 import io.coffer.dataserver.disk.DiskOptions;
 import java.time.Duration;
@@ -150,17 +149,18 @@ public final class StorageLife implements Simulation.Scenario {
     /** Single errors cost no disk, and don't stop its upkeep: the scrub comes round again and again. */
     private void checkUpkeep() {
         simulation.sleep(Duration.ofMinutes(4));
-        List<DataServerStats.PerDisk> before = server.stats().disks();
+        List<Long> before =
+                server.counters().stream().map(disk -> disk.scrubbedBytes.sum()).toList();
         simulation.sleep(Duration.ofMinutes(2));
-        List<DataServerStats.PerDisk> after = server.stats().disks();
+        List<DiskStatus> after = server.disks();
         for (int index = 0; index < disks.size(); index++) {
-            DiskStatus now = after.get(index).status();
+            DiskStatus now = after.get(index);
             if (!disks.get(index).disk().writesFailed()) {
                 assertThat(now.state()).as("a disk's state: " + now.reason()).isNotEqualTo(Disk.State.FAILED);
                 if (now.liveBytes() > 0) {
-                    assertThat(after.get(index).counters().scrubbedBytes())
+                    assertThat(server.counters().get(index).scrubbedBytes.sum())
                             .as("scrubbed bytes after two more minutes")
-                            .isGreaterThan(before.get(index).counters().scrubbedBytes());
+                            .isGreaterThan(before.get(index));
                 }
             }
         }

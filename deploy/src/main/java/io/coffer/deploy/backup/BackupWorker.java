@@ -9,6 +9,8 @@ import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.backup.job.BackupSchedule;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.WallClock;
 import java.time.Duration;
 import java.util.Map;
@@ -23,11 +25,12 @@ import org.slf4j.LoggerFactory;
  * Makes the backups that are ordered from this process, one at a time, and those of the schedule when it is this process' turn. It runs in every metaserver
  * and in a store of one process, and looks at the {@link BackupJobs} once a second. Thread-safe.
  */
-public final class BackupWorker implements AutoCloseable {
+public final class BackupWorker implements AutoCloseable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(BackupWorker.class);
     private static final Duration LOOKS = Duration.ofSeconds(1);
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
 
+    private final MetricSet metrics = new MetricSet();
     private final BackupSource source;
     private final BackupJobs jobs;
     private final Supplier<ClusterMap> map;
@@ -48,6 +51,14 @@ public final class BackupWorker implements AutoCloseable {
         this.jobs = jobs;
         this.map = map;
         this.clock = clock;
+        metrics.gauge(
+                "coffer.backup.age.seconds",
+                "The age of the newest complete metadata backup; NaN without one",
+                this::ageSeconds);
+        metrics.gauge(
+                "coffer.backup.overdue",
+                "1 if the newest backup of the metadata is too old",
+                () -> health.overdue() ? 1 : 0);
     }
 
     public static BackupWorker start(BackupSource source, BackupJobs jobs, Supplier<ClusterMap> map, WallClock clock) {
@@ -57,13 +68,14 @@ public final class BackupWorker implements AutoCloseable {
     }
 
     /** The age of the newest whole backup, whoever made it; NaN if there is none. */
-    public double ageSeconds() {
+    private double ageSeconds() {
         long last = health.lastMillis();
         return last == 0 ? Double.NaN : Math.max(0, clock.millis() - last) / 1000.0;
     }
 
-    public boolean isOverdue() {
-        return health.overdue();
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 
     private void run() {

@@ -86,6 +86,17 @@ class MetricsTest {
             assertThat(value(gateway, "coffer_reads_hedged_total")).isZero();
             assertThat(value(gateway, "coffer_s3_requests_available")).isPositive();
             assertThat(value(gateway, "coffer_map_revision")).isPositive();
+            assertThat(value(gateway, "coffer_admission_waiting{queue=\"policy_parses\"}"))
+                    .isZero();
+            assertThat(value(gateway, "coffer_request_slots{use=\"call_uploads\"}"))
+                    .isZero();
+            assertThat(value(gateway, "coffer_request_slots_limit{use=\"call_downloads\"}"))
+                    .isEqualTo(256);
+            assertThat(value(gateway, "coffer_request_slots_refused_total{use=\"connections\"}"))
+                    .isZero();
+            assertThat(metaserver)
+                    .as("its admin API has a gateway that serves no S3")
+                    .doesNotContain("coffer_reads_", "coffer_admission_");
             scraped.append(metaserver).append(dataserver).append(gateway);
         }
 

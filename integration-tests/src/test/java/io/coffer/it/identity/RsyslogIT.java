@@ -65,9 +65,12 @@ class RsyslogIT {
                             AuditEvent.Api.IAM, "1", 0, new InetSocketAddress(InetAddress.getLoopbackAddress(), 1))
                     .operation("CreateUser")
                     .succeeded(200));
-            await().atMost(PATIENCE).until(() -> syslog.failures() + syslog.written() > 0);
-            assertThat(syslog.written()).isZero();
-            assertThat(syslog.waiting()).isOne();
+            await().atMost(PATIENCE)
+                    .until(() -> syslog.metrics().value("coffer.audit.failures")
+                                    + syslog.metrics().value("coffer.audit.written")
+                            > 0);
+            assertThat(syslog.metrics().value("coffer.audit.written")).isZero();
+            assertThat(syslog.metrics().value("coffer.audit.waiting")).isOne();
 
             certify(authority, directory);
             await().atMost(PATIENCE).until(() -> Files.readString(received).contains("CreateUser"));

@@ -18,6 +18,7 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
@@ -55,6 +56,7 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
 
     private MetadataService metadata;
     private ObjectReader reader;
+    private MetricSet metrics = new MetricSet();
     private ObjectWriter writer;
     private StandInCoder coder;
 
@@ -72,6 +74,7 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
         metadata = new MetadataService(cluster.metadata, clock, () -> random, Duration.ofSeconds(1));
         ChunkPlaces places = new ChunkPlaces(
                 new ClusterMapCache(metadata, clock), cluster, new MemberHealth(network.time), this::report, "");
+        metrics = places.metrics();
         reader = new ObjectReader(metadata, places, buffers);
         writer = new ObjectWriter(
                 places,
@@ -174,10 +177,13 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
             int offset = random.nextBoolean() ? 0 : random.nextInt(bytes.length);
             int length = offset == 0 ? bytes.length : 1 + random.nextInt(bytes.length - offset);
             Client client = new Client(key, ByteBuffer.wrap(bytes, offset, length));
-            long rebuilt = reader.rebuiltBytes();
+            long rebuilt = metrics.value("coffer.reads.rebuilt.bytes");
             try (S3Response.Body body = reader.body(cluster.bucket, key, ledger.find(key, offset, length), null)) {
                 body.writeTo(client);
-                network.tally.saw(reader.rebuiltBytes() > rebuilt ? Tally.Seen.READ_REBUILT : Tally.Seen.OBJECT_READ);
+                network.tally.saw(
+                        metrics.value("coffer.reads.rebuilt.bytes") > rebuilt
+                                ? Tally.Seen.READ_REBUILT
+                                : Tally.Seen.OBJECT_READ);
             } catch (IOException | RequestException e) {
                 if (mustSucceed) {
                     throw new AssertionError(key + " can't be read, although enough of its chunks can", e);

@@ -6,8 +6,8 @@ import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.metadata.MetadataClient;
-import io.coffer.common.metadata.cluster.HeldOrphans;
-import io.coffer.common.repair.RepairOutlook;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import java.io.Closeable;
@@ -28,29 +28,17 @@ import org.slf4j.LoggerFactory;
  * groups that this one leads. Each task has a thread of its own, so that none waits for another: members are replaced while a disk hangs
  * on which chunks are being deleted.
  */
-public final class Background implements Closeable {
+public final class Background implements Closeable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(Background.class);
 
+    private final MetricSet metrics = new MetricSet();
     private final List<BackgroundLoop> loops;
     private final ExecutorService deleting;
-    private final LifecycleTally tally;
-    private final OrphanNotes notes;
-    private final RepairWatch repair;
-    private final BackupHold hold;
 
-    private Background(
-            List<BackgroundLoop> loops,
-            ExecutorService deleting,
-            LifecycleTally tally,
-            OrphanNotes notes,
-            RepairWatch repair,
-            BackupHold hold) {
+    private Background(List<BackgroundLoop> loops, ExecutorService deleting, List<Measured> measured) {
         this.loops = loops;
         this.deleting = deleting;
-        this.tally = tally;
-        this.notes = notes;
-        this.repair = repair;
-        this.hold = hold;
+        measured.forEach(metrics::include);
     }
 
     /**
@@ -201,7 +189,7 @@ public final class Background implements Closeable {
                         lifecyclePace.busyPause(),
                         lifecyclePace.look()));
         loops.forEach(BackgroundLoop::start);
-        return new Background(loops, deleting, tally, notes, repair, hold);
+        return new Background(loops, deleting, List.of(tally, notes, repair, hold));
     }
 
     private static BackgroundLoop loop(Ticker ticker, String name, Step step, Duration busyPause, Duration idlePause) {
@@ -231,24 +219,9 @@ public final class Background implements Closeable {
         }
     }
 
-    /** What lifecycle rules have done here. */
-    public LifecycleTally.Figures lifecycle() {
-        return tally.figures();
-    }
-
-    /** Orphaned chunks that wait for an operator's word, as the leader of the system group knows them. */
-    public HeldOrphans heldOrphans() {
-        return notes.last();
-    }
-
-    /** The deleted data that are kept for the newest backup. */
-    public BackupHold.Figures keptForBackup() {
-        return hold.figures();
-    }
-
-    /** How far the cluster's repair is; empty unless this server leads the system group. */
-    public Optional<RepairOutlook> repairOutlook() {
-        return repair.outlook();
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 
     @Override

@@ -12,29 +12,33 @@ import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.reclaim.QueueReply;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Tells the {@link Reclaimer} which extents a restore of the newest backup may need, and counts their bytes. Used by one thread, except for
- * {@link #figures}.
+ * its metrics.
  */
-public final class BackupHold {
+public final class BackupHold implements Measured {
     private static final Logger LOG = LoggerFactory.getLogger(BackupHold.class);
 
+    private final MetricSet metrics = new MetricSet();
     private final Calls calls;
     private final NamedValue<BackupMarks, MetadataUnavailableException> marks;
     private final BackupRetention retention;
     private final Map<GroupId, Tally> tallies = new ConcurrentHashMap<>();
-    private final AtomicLong givenUpBytes = new AtomicLong();
+    private final LongAdder givenUpBytes = metrics.counter(
+            "coffer.backup.given.up.bytes", "Data that were kept for the newest backup and deleted for lack of space");
 
     /** For each group, the mark of the last backup about which a warning was logged. */
     private final Map<GroupId, Long> warned = new HashMap<>();
@@ -43,14 +47,6 @@ public final class BackupHold {
     private final Map<DiskId, Long> freed = new HashMap<>();
 
     private long freedMillis;
-
-    /**
-     * Bytes of objects, without copies and parity.
-     *
-     * @param keptBytes in the groups that this server leads
-     * @param givenUpBytes for lack of space, since the start
-     */
-    public record Figures(long keptBytes, long givenUpBytes) {}
 
     /** The bytes of the extents that came due from a mark until a later time. */
     private record Tally(long mark, long untilMillis, long bytes) {}
@@ -64,6 +60,10 @@ public final class BackupHold {
                 BackupMarks::decode,
                 BackupMarks::encode);
         this.retention = retention;
+        metrics.gauge(
+                "coffer.backup.kept.bytes",
+                "Deleted and replaced data kept for the newest backup, without copies and parity, in the groups that this server leads",
+                () -> tallies.values().stream().mapToLong(Tally::bytes).sum());
     }
 
     /** The due time from which a group's extents are kept; empty if none are. Both times are those of the group's queue. */
@@ -119,8 +119,7 @@ public final class BackupHold {
     /** Notes that extents were deleted although a backup may name them. */
     void gaveUp(GroupId group, long mark, List<ExtentSlice> extents) {
         clear(group);
-        givenUpBytes.addAndGet(
-                extents.stream().mapToLong(ExtentSlice::extentLength).sum());
+        givenUpBytes.add(extents.stream().mapToLong(ExtentSlice::extentLength).sum());
         if (!Objects.equals(warned.put(group, mark), mark)) {
             LOG.warn(
                     "disks are nearly full, so group {} gives up deleted data that it kept for the newest backup. A restore of that backup"
@@ -129,7 +128,8 @@ public final class BackupHold {
         }
     }
 
-    Figures figures() {
-        return new Figures(tallies.values().stream().mapToLong(Tally::bytes).sum(), givenUpBytes.get());
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 }

@@ -1,54 +1,38 @@
 package io.coffer.metaserver.background;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What applying lifecycle rules has done since the start of this process. Thread-safe. */
-public final class LifecycleTally {
-    private final LongAdder looked = new LongAdder();
-    private final LongAdder expired = new LongAdder();
-    private final LongAdder versions = new LongAdder();
-    private final LongAdder markers = new LongAdder();
-    private final LongAdder uploads = new LongAdder();
-    private final LongAdder kept = new LongAdder();
-    private final LongAdder scans = new LongAdder();
+/** The counters that the lifecycle scans of a server share. Thread-safe. */
+public final class LifecycleTally implements Measured {
+    private final MetricSet metrics = new MetricSet();
+    private final LongAdder looked =
+            metrics.counter("coffer.lifecycle.looked", "Versions and uploads checked against lifecycle rules");
+    private final LongAdder expired = metrics.counter(
+            "coffer.lifecycle.objects.expired", "Objects deleted by rules, or hidden behind a delete marker");
+    private final LongAdder versions =
+            metrics.counter("coffer.lifecycle.versions.removed", "Noncurrent versions removed by rules");
+    private final LongAdder markers =
+            metrics.counter("coffer.lifecycle.markers.removed", "Expired delete markers removed by rules");
+    private final LongAdder uploads = metrics.counter("coffer.lifecycle.uploads.aborted", "Uploads aborted by rules");
+    private final LongAdder kept =
+            metrics.counter("coffer.lifecycle.kept", "Removals refused because of a lock or a concurrent change");
+    private final LongAdder scans = metrics.counter("coffer.lifecycle.scans", "Completed partition scans");
     private volatile long lastScanMillis;
     private volatile int scansUnderWay;
 
-    /**
-     * Read at one moment.
-     *
-     * @param looked versions and uploads that rules were held against
-     * @param expired objects that were deleted or hidden behind a delete marker
-     * @param versions deleted that were not the newest of their keys, noncurrent delete markers included
-     * @param markers delete markers removed that were all there was of their keys
-     * @param uploads aborted
-     * @param kept removals refused: what was to go had changed meanwhile, or a lock forbade it
-     * @param scans of partitions finished
-     * @param lastScanMillis how long the last of them took
-     * @param scansUnderWay now
-     */
-    public record Figures(
-            long looked,
-            long expired,
-            long versions,
-            long markers,
-            long uploads,
-            long kept,
-            long scans,
-            long lastScanMillis,
-            int scansUnderWay) {}
+    LifecycleTally() {
+        metrics.gauge("coffer.lifecycle.scans.under.way", "Partition scans in progress", () -> scansUnderWay);
+        metrics.gauge(
+                "coffer.lifecycle.last.scan.seconds",
+                "The duration of the last completed scan",
+                () -> lastScanMillis / 1000.0);
+    }
 
-    public Figures figures() {
-        return new Figures(
-                looked.sum(),
-                expired.sum(),
-                versions.sum(),
-                markers.sum(),
-                uploads.sum(),
-                kept.sum(),
-                scans.sum(),
-                lastScanMillis,
-                scansUnderWay);
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 
     void looked(int count) {

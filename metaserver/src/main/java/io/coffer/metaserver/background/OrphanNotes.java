@@ -7,15 +7,18 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads and changes the {@link HeldOrphans} that the system group stores. Thread-safe. */
-final class OrphanNotes {
+final class OrphanNotes implements Measured {
     private static final Logger LOG = LoggerFactory.getLogger(OrphanNotes.class);
 
+    private final MetricSet metrics = new MetricSet();
     private final Calls calls;
     private final NamedValue<HeldOrphans, MetadataUnavailableException> stored;
 
@@ -33,6 +36,10 @@ final class OrphanNotes {
                 HeldOrphans.NONE,
                 HeldOrphans::decode,
                 HeldOrphans::encode);
+        metrics.gauge(
+                "coffer.orphans.held.bytes",
+                "Orphan chunks that await an operator's decision; on the leader of the system group",
+                () -> last.bytes());
     }
 
     HeldOrphans read() throws MetadataUnavailableException {
@@ -45,9 +52,9 @@ final class OrphanNotes {
         last = stored.update(change::apply).value();
     }
 
-    /** As last seen here: by the leader of the system group, within seconds. */
-    HeldOrphans last() {
-        return last;
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 
     /**

@@ -9,19 +9,22 @@ import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.standin.ListStandIns;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.repair.RepairOutlook;
 import io.coffer.common.repair.StandInBacklog;
 import io.coffer.common.time.Ticker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** Monitors the repair of the whole cluster on the leader of the system group, for metrics and the log. One thread runs the steps. */
-final class RepairWatch implements Step {
+final class RepairWatch implements Step, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(RepairWatch.class);
 
     /** Most members that are behind after a restart lack nothing, so a repair is only logged once it has lasted this long. */
@@ -29,6 +32,7 @@ final class RepairWatch implements Step {
 
     private static final Duration BETWEEN_LINES = Duration.ofMinutes(1);
 
+    private final MetricSet metrics = new MetricSet();
     private final Calls calls;
     private final DiskReporter.Statuses statuses;
     private final Groups groups;
@@ -44,11 +48,52 @@ final class RepairWatch implements Step {
         this.groups = groups;
         this.ticker = ticker;
         this.nextLineNanos = ticker.nanos() + FIRST_LINE_AFTER.toNanos();
+        gauge(
+                "coffer.cluster.repair.active",
+                "1 while a volume member, chunk or temporarily replicated extent awaits repair, else 0",
+                outlook -> outlook.state() == RepairOutlook.State.DONE ? 0 : 1);
+        gauge(
+                "coffer.cluster.repair.obstacles",
+                "Obstacles to repair, which 'admin repair status' lists",
+                outlook -> outlook.obstacles().size());
+        gauge(
+                "coffer.cluster.repair.left.bytes",
+                "Bytes that volume members still lack, counted or estimated",
+                RepairOutlook::leftBytes);
+        gauge(
+                "coffer.cluster.repair.bytes.per.second",
+                "The rate at which volume members are filled",
+                RepairOutlook::bytesPerSecond);
+        gauge(
+                "coffer.cluster.repair.left.seconds",
+                "The expected time until every volume member is complete; NaN if it is unknown",
+                outlook -> outlook.secondsLeft().isPresent()
+                        ? outlook.secondsLeft().getAsLong()
+                        : Double.NaN);
+        gauge(
+                "coffer.standins.waiting",
+                "Temporarily replicated extents that await erasure coding",
+                outlook -> outlook.standIns().waiting());
+        gauge(
+                "coffer.standins.waiting.bytes",
+                "Bytes of the extents that await erasure coding",
+                outlook -> outlook.standIns().bytes());
     }
 
     /** Returns the last outlook; empty if this server is not the leader or the last poll failed. Any thread may call it. */
     Optional<RepairOutlook> outlook() {
         return Optional.ofNullable(last);
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
+    }
+
+    /** Declares a gauge that is NaN while there is no outlook. */
+    private void gauge(String name, String description, ToDoubleFunction<RepairOutlook> value) {
+        metrics.gauge(
+                name, description, () -> outlook().map(value::applyAsDouble).orElse(Double.NaN));
     }
 
     @Override

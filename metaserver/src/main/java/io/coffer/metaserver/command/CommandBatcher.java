@@ -6,6 +6,8 @@ import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.proto.metadata.CommandMessages;
@@ -19,7 +21,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe. {@link Completions} determines the threads that complete replies and make the next proposals.
  */
-public final class CommandBatcher implements Closeable {
+public final class CommandBatcher implements Closeable, Measured {
+    private final MetricSet metrics = new MetricSet();
     private final Proposer proposer;
     private final WallClock clock;
     private final Ticker ticker;
@@ -47,9 +52,11 @@ public final class CommandBatcher implements Closeable {
     private long inFlightBytes;
     private long lastBatchNanos;
     private boolean closed;
-    private long commands;
-    private long proposals;
-    private long turnedAway;
+    private final LongAdder commands = metrics.counter("coffer.metadata.commands", "Commands accepted by this server");
+    private final LongAdder proposals =
+            metrics.counter("coffer.metadata.proposals", "Proposals, each of one or more commands");
+    private final LongAdder turnedAway =
+            metrics.counter("coffer.metadata.turned.away", "Commands refused because the queue was full");
 
     /** A command on its way. */
     private static final class Waiting {
@@ -81,13 +88,6 @@ public final class CommandBatcher implements Closeable {
     }
 
     /**
-     * The batcher's totals and current load.
-     *
-     * @param turnedAway commands that were refused because too many were waiting
-     */
-    public record Load(long commands, long proposals, long turnedAway, int waiting, long waitingBytes, int inFlight) {}
-
-    /**
      * Where the end of a proposal is dealt with.
      *
      * @param applied is called by the group's applier; a continuation that blocks on that thread stops the group
@@ -103,6 +103,10 @@ public final class CommandBatcher implements Closeable {
         this.limits = limits;
         this.completions = completions;
         this.lastBatchNanos = ticker.nanos();
+        metrics.gauge("coffer.metadata.waiting", "Commands that wait for a proposal", () -> locked(waiting::size));
+        metrics.gauge(
+                "coffer.metadata.waiting.bytes", "Bytes of the commands that wait", () -> locked(() -> waitingBytes));
+        metrics.gauge("coffer.metadata.proposals.in.flight", "Proposals in flight", () -> locked(inFlight::size));
     }
 
     /**
@@ -124,13 +128,13 @@ public final class CommandBatcher implements Closeable {
                 return CompletableFuture.failedFuture(closing());
             }
             if (waiting.size() >= limits.waitingCommands() || waitingBytes + bytes > limits.waitingBytes()) {
-                turnedAway++;
+                turnedAway.increment();
                 return CompletableFuture.failedFuture(
                         MetadataUnavailableException.overloaded("overloaded: too many commands wait"));
             }
             waiting.add(added);
             waitingBytes += bytes;
-            commands++;
+            commands.increment();
             batch = nextBatch();
         } finally {
             lock.unlock();
@@ -162,7 +166,7 @@ public final class CommandBatcher implements Closeable {
         waitingBytes -= bytes;
         inFlightBytes += bytes;
         inFlightCommands += batch.size();
-        proposals++;
+        proposals.increment();
         long now = ticker.nanos();
         Batch next = new Batch(batch, bytes, TimeUnit.NANOSECONDS.toMicros(now - lastBatchNanos));
         lastBatchNanos = now;
@@ -246,11 +250,15 @@ public final class CommandBatcher implements Closeable {
         }
     }
 
-    /** Returns the totals and the current load. */
-    public Load load() {
+    @Override
+    public MetricSet metrics() {
+        return metrics;
+    }
+
+    private long locked(LongSupplier value) {
         lock.lock();
         try {
-            return new Load(commands, proposals, turnedAway, waiting.size(), waitingBytes, inFlight.size());
+            return value.getAsLong();
         } finally {
             lock.unlock();
         }

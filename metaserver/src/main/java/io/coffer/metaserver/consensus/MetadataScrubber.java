@@ -1,17 +1,19 @@
 package io.coffer.metaserver.consensus;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads all metadata of a server, and their copies in other directories, soon after the start and then once in each period. Thread-safe. */
-public final class MetadataScrubber implements Closeable {
+public final class MetadataScrubber implements Closeable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataScrubber.class);
 
     private static final long BYTES_PER_SECOND = 32L << 20;
@@ -24,9 +26,11 @@ public final class MetadataScrubber implements Closeable {
 
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
 
+    private final MetricSet metrics = new MetricSet();
     private final RaftNode raft;
     private final CountDownLatch closing = new CountDownLatch(1);
-    private final AtomicLong bytes = new AtomicLong();
+    private final LongAdder bytes = metrics.counter(
+            "coffer.metadata.scrubbed.bytes", "Bytes of metadata and their copies that were read to find damage");
     private volatile Thread thread = Thread.ofPlatform().unstarted(() -> {});
 
     public MetadataScrubber(RaftNode raft) {
@@ -94,14 +98,14 @@ public final class MetadataScrubber implements Closeable {
     private ScrubPace counted(ScrubPace pace) {
         return size -> {
             boolean admitted = pace.admits(size);
-            bytes.addAndGet(admitted ? size : 0);
+            bytes.add(admitted ? size : 0);
             return admitted;
         };
     }
 
-    /** The bytes that passes have read. */
-    public long scrubbedBytes() {
-        return bytes.get();
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 
     private boolean throttle(long size) throws InterruptedIOException {

@@ -77,7 +77,7 @@ final class BackgroundTest {
             } finally {
                 end.countDown();
             }
-            assertThat(background.heldOrphans().items()).isEmpty();
+            assertThat(background.metrics().value("coffer.orphans.held.bytes")).isZero();
         }
     }
 }

@@ -119,18 +119,18 @@ final class BackupHoldTest {
         ExtentId current = put();
         pass(Duration.ofDays(6));
         assertThat(stored()).containsOnly(named, current);
-        assertThat(hold.figures()).isEqualTo(new BackupHold.Figures(LENGTH, 0));
+        assertBytes(LENGTH, 0);
 
         Map<GroupId, Long> newer = backups.beginKeeping();
         pass(GRACE);
         assertThat(stored()).containsOnly(named, current);
-        assertThat(hold.figures()).isEqualTo(new BackupHold.Figures(LENGTH, 0));
+        assertBytes(LENGTH, 0);
 
         backups.finishKeeping(newer);
         pass(Duration.ZERO);
         pass(Duration.ZERO);
         assertThat(stored()).containsOnly(current);
-        assertThat(hold.figures()).isEqualTo(new BackupHold.Figures(0, 0));
+        assertBytes(0, 0);
     }
 
     @Test
@@ -203,7 +203,7 @@ final class BackupHoldTest {
         cluster.report(SECOND, Disk.State.READ_ONLY, 0);
         pass(Duration.ZERO);
         assertThat(stored()).containsOnly(current);
-        assertThat(hold.figures()).isEqualTo(new BackupHold.Figures(0, LENGTH));
+        assertBytes(0, LENGTH);
     }
 
     @Test
@@ -284,5 +284,10 @@ final class BackupHoldTest {
                 .hasMessage("min-free-percent must be 1 to 99");
         assertThatThrownBy(() -> new BackupRetention(Duration.ofDays(1), 100))
                 .hasMessage("min-free-percent must be 1 to 99");
+    }
+
+    private void assertBytes(long kept, long givenUp) {
+        assertThat(hold.metrics().value("coffer.backup.kept.bytes")).isEqualTo(kept);
+        assertThat(hold.metrics().value("coffer.backup.given.up.bytes")).isEqualTo(givenUp);
     }
 }

@@ -117,8 +117,8 @@ final class LifecycleEngineTest {
         time.advance(Duration.ofMillis(DAY));
         runAll();
         assertThat(objects()).isZero();
-        assertThat(tally.figures().expired()).isEqualTo(3);
-        assertThat(tally.figures().scans()).isEqualTo(4);
+        assertThat(tally.metrics().value("coffer.lifecycle.objects.expired")).isEqualTo(3);
+        assertThat(tally.metrics().value("coffer.lifecycle.scans")).isEqualTo(4);
     }
 
     @Test
@@ -140,7 +140,7 @@ final class LifecycleEngineTest {
         runAll();
         assertThat(objects()).isZero();
         assertThat(pages()).isEqualTo(3);
-        assertThat(tally.figures().looked()).isEqualTo(2100);
+        assertThat(tally.metrics().value("coffer.lifecycle.looked")).isEqualTo(2100);
     }
 
     @ParameterizedTest
@@ -192,7 +192,7 @@ final class LifecycleEngineTest {
                 "r", true, false, LifecycleFilter.ALL, new LifecycleRule.Expiration.AfterDays(1), null, 0, true);
         store(LifecycleCodec.encode(new LifecycleRules(List.of(rule), false)));
         time.advance(Duration.ofMillis(2 * DAY));
-        while (tally.figures().looked() == 0) {
+        while (tally.metrics().value("coffer.lifecycle.looked") == 0) {
             engine.run();
         }
         return versions();

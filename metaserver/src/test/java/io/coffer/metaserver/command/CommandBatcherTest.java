@@ -198,8 +198,8 @@ final class CommandBatcherTest {
             assertThat(submit(batcher)).isNotDone();
         }
         assertThat(reason(submit(batcher))).isEqualTo(MetadataUnavailableException.Reason.OVERLOADED);
-        assertThat(batcher.load().turnedAway()).isEqualTo(1);
-        assertThat(batcher.load().commands()).isEqualTo(21);
+        assertThat(batcher.metrics().value("coffer.metadata.turned.away")).isEqualTo(1);
+        assertThat(batcher.metrics().value("coffer.metadata.commands")).isEqualTo(21);
         proposals.remove().succeed();
         assertThat(submit(batcher)).isNotDone();
     }
@@ -252,7 +252,7 @@ final class CommandBatcherTest {
         batcher.close();
         assertThat(reason(waiting)).isEqualTo(MetadataUnavailableException.Reason.NOT_LEADER);
         assertThat(reason(submit(batcher))).isEqualTo(MetadataUnavailableException.Reason.NOT_LEADER);
-        assertThat(batcher.load().turnedAway()).isZero();
+        assertThat(batcher.metrics().value("coffer.metadata.turned.away")).isZero();
         proposals.remove().succeed();
         assertThat(proposed).isCompleted();
     }

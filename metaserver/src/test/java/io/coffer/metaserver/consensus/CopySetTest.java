@@ -406,9 +406,10 @@ final class CopySetTest {
                                     && attempt.path().contains(hung),
                             new Fault.Before(() -> awaitUninterruptibly(answers)));
             await().atMost(PATIENCE).until(() -> !scrubber.scrub(ScrubPace.UNLIMITED));
-            long read = scrubber.scrubbedBytes();
+            long read = scrubber.metrics().value("coffer.metadata.scrubbed.bytes");
             assertThat(scrubber.scrub(ScrubPace.UNLIMITED)).isFalse();
-            assertThat(scrubber.scrubbedBytes()).isGreaterThan(read);
+            assertThat(scrubber.metrics().value("coffer.metadata.scrubbed.bytes"))
+                    .isGreaterThan(read);
             answers.countDown();
             await().atMost(PATIENCE).until(() -> scrubber.scrub(ScrubPace.UNLIMITED));
         } finally {

@@ -6,6 +6,8 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.netty.handler.ssl.SslContext;
 import java.util.Map;
 import java.util.Optional;
@@ -19,9 +21,10 @@ import org.slf4j.LoggerFactory;
  * Provides the chunk stores of all dataservers on the cluster map. This process's own store is called directly. The others use
  * connections that are opened on demand and follow address changes. Thread-safe.
  */
-public final class RemoteChunkStores implements ChunkStores, AutoCloseable {
+public final class RemoteChunkStores implements ChunkStores, AutoCloseable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteChunkStores.class);
 
+    private final MetricSet metrics = new MetricSet();
     private final Supplier<ClusterMap> maps;
     private final NodeId self;
     private final @Nullable ChunkStore local;
@@ -52,11 +55,17 @@ public final class RemoteChunkStores implements ChunkStores, AutoCloseable {
         this.self = caller.node();
         this.local = caller.local();
         this.client = new ChunkClient(caller.cluster(), caller.node(), caller.tls(), options);
+        metrics.counter(
+                "coffer.reads.file.bytes",
+                "Bytes read out of the files of dataservers on the same host",
+                () -> stores.values().stream()
+                        .mapToLong(RemoteChunkStore::fileBytes)
+                        .sum());
     }
 
-    /** Bytes read so far out of the files of dataservers on this host that are on the map. */
-    public long fileBytes() {
-        return stores.values().stream().mapToLong(RemoteChunkStore::fileBytes).sum();
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 
     @Override

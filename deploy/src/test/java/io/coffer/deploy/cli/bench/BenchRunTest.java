@@ -81,7 +81,7 @@ final class BenchRunTest {
     void eachRequestCanHaveItsOwnConnection() throws Exception {
         BenchResult result = run(settings(Workload.GET, 100, false, 1, true));
         assertThat(result.tally().operations()).isEqualTo(200);
-        assertThat(store.server.counters().connectionsAccepted()).isGreaterThan(200);
+        assertThat(store.server.counters().accepted.sum()).isGreaterThan(200);
     }
 
     @ParameterizedTest

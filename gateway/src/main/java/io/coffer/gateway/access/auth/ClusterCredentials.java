@@ -123,6 +123,8 @@ public final class ClusterCredentials implements CredentialSource {
         this.loader = new CredentialLoader(metadata, sealer);
         this.tokens = new SessionTokens(sealer);
         this.clock = clock;
+        metadata.metrics().include(loads, "queue", "key_loads");
+        metadata.metrics().include(loader.parses, "queue", "policy_parses");
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.coffer.gateway.access.share;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.error.RequestException;
 
 /** The heap that documents of requests hold, counted as their bytes arrive. Thread-safe. */
-public final class DocumentMemory {
+public final class DocumentMemory implements Measured {
     /** The first bytes of every document are not counted, so small documents always fit. The number of requests bounds them. */
     public static final int UNCOUNTED_BYTES = 16 << 10;
 
@@ -29,8 +31,9 @@ public final class DocumentMemory {
         return new Share(party);
     }
 
-    public SharedBytes.Figures figures() {
-        return memory.figures();
+    @Override
+    public MetricSet metrics() {
+        return memory.metrics();
     }
 
     /** The memory of one request's document. Used by the request's own thread. */

@@ -1,6 +1,8 @@
 package io.coffer.gateway.access.share;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.policy.BucketPolicy;
 import io.coffer.gateway.core.policy.Rights;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The heap that the policies and tags of senders hold while their requests are under way. A request keeps them alive after the cache of keys
  * has dropped them. Thread-safe.
  */
-public final class PolicyMemory {
+public final class PolicyMemory implements Measured {
     /** Usual senders need less than this and are not counted, so their requests take no lock. The number of requests bounds them. */
     static final int UNCOUNTED_BYTES = 16 << 10;
 
@@ -130,7 +132,8 @@ public final class PolicyMemory {
         return bytes;
     }
 
-    public SharedBytes.Figures figures() {
-        return memory.figures();
+    @Override
+    public MetricSet metrics() {
+        return memory.metrics();
     }
 }

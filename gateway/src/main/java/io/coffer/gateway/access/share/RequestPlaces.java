@@ -2,20 +2,25 @@ package io.coffer.gateway.access.share;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The places of requests whose sender is known. The first ones go to any request without a lock. The rest are a reserve, which is divided
  * like {@link SharedBytes}, so one tenant always leaves a quarter of it to the others. Thread-safe.
  */
-public final class RequestPlaces {
+public final class RequestPlaces implements Measured {
+    private final MetricSet metrics = new MetricSet();
     private final int capacity;
     private final Semaphore common;
     private final SharedBytes reserve;
     private final Owners owners;
+    private final LongAdder refused;
 
     /** One request's place. Close it once. */
     @FunctionalInterface
@@ -45,6 +50,7 @@ public final class RequestPlaces {
         this.owners = owners;
         this.common = new Semaphore(capacity - reserved);
         this.reserve = new SharedBytes("places", reserved);
+        this.refused = SlotMetrics.declare(metrics, capacity, () -> capacity - free());
     }
 
     /**
@@ -59,13 +65,26 @@ public final class RequestPlaces {
         Party party = bucket == null || sender instanceof Identity.Signed
                 ? Party.of(sender)
                 : Party.visitorsOf(bucket.owner(), owners.tenantOf(bucket.owner()));
-        reserve.take(party, 1);
+        try {
+            reserve.take(party, 1);
+        } catch (RequestException e) {
+            refused.increment();
+            throw e;
+        }
         return () -> reserve.giveBack(party, 1);
     }
 
     /** Whether at most an eighth of the places are free. */
     public boolean isShort() {
-        SharedBytes.Figures reserved = reserve.figures();
-        return common.availablePermits() + reserved.capacity() - reserved.used() <= capacity / 8;
+        return free() <= capacity / 8;
+    }
+
+    private long free() {
+        return common.availablePermits() + reserve.left();
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 }

@@ -1,32 +1,38 @@
 package io.coffer.gateway.access.share;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * A part of the heap, or another amount that is divided. A group gets no more once it holds three times the rest, and one of its members no more once it holds twice the rest,
  * so something is always left for other groups and for other members. Thread-safe.
  */
-public final class SharedBytes {
+public final class SharedBytes implements Measured {
     private static final int GROUP_TO_REST = 3;
     private static final int MEMBER_TO_REST = 2;
 
     private final String use;
-    private final long capacity;
+    private final MetricSet metrics = new MetricSet();
+    private final LongAdder refused = metrics.counter(
+            "coffer.request.memory.refused",
+            "Requests that were told to slow down because their sender held its whole share");
 
     // All guarded by this.
     private final Holdings held = new Holdings();
     private long left;
-    private long refused;
-
-    /** @param refused since the start */
-    public record Figures(long used, long capacity, long refused) {}
 
     /** @param use for the reason of a refusal */
     SharedBytes(String use, long capacity) {
         this.use = use;
-        this.capacity = capacity;
         this.left = capacity;
+        metrics.gauge("coffer.request.memory.bytes", "Heap held by requests in progress", () -> capacity - left());
+        metrics.gauge(
+                "coffer.request.memory.limit.bytes", "The limit of heap for requests in progress", () -> capacity);
     }
 
     /** SlowDown if the party has its share. */
@@ -34,7 +40,7 @@ public final class SharedBytes {
         long rest = left - bytes;
         if (held.ofGroup(party) + bytes > GROUP_TO_REST * rest
                 || !party.member().isEmpty() && held.ofMember(party) + bytes > MEMBER_TO_REST * rest) {
-            refused++;
+            refused.increment();
             throw new RequestException(RequestError.SLOW_DOWN)
                     .because("the sender's requests take its whole share of the " + use);
         }
@@ -50,7 +56,12 @@ public final class SharedBytes {
         held.add(party, bytes);
     }
 
-    synchronized Figures figures() {
-        return new Figures(capacity - left, capacity, refused);
+    synchronized long left() {
+        return left;
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 }

@@ -1,9 +1,10 @@
 package io.coffer.gateway.access.share;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.http.BodyTransfer;
 import io.coffer.gateway.core.http.HttpLimits;
 import java.time.Duration;
-import java.util.Map;
 
 /**
  * The queues and parts of the heap that one gateway divides among its clients. Thread-safe.
@@ -32,7 +33,8 @@ public record Shares(
         DocumentMemory callBodies,
         UploadPlaces callUploads,
         RequestPlaces callDownloads,
-        RequestPlaces connections) {
+        RequestPlaces connections)
+        implements Measured {
     private static final int WAITING = 1024;
 
     /** Logins, forms and the bodies of unknown senders must fit into the connections that one tenant leaves. */
@@ -80,20 +82,21 @@ public record Shares(
         return new Ticket(this, body);
     }
 
-    public Map<String, Turns.Figures> queueFigures() {
-        return Map.of(
-                "calls", calls.figures(),
-                "logins", logins.figures(),
-                "passwords", passwords.figures(),
-                "body_keys", bodyKeys.figures(),
-                "simulations", simulations.figures(),
-                "decisions", decisions.figures());
-    }
-
-    public Map<String, SharedBytes.Figures> memoryFigures() {
-        return Map.of(
-                "policies", policies.figures(),
-                "documents", documents.figures(),
-                "call_bodies", callBodies.figures());
+    @Override
+    public MetricSet metrics() {
+        MetricSet metrics = new MetricSet();
+        metrics.include(calls, "queue", "calls");
+        metrics.include(logins, "queue", "logins");
+        metrics.include(passwords, "queue", "passwords");
+        metrics.include(bodyKeys, "queue", "body_keys");
+        metrics.include(simulations, "queue", "simulations");
+        metrics.include(decisions, "queue", "decisions");
+        metrics.include(policies, "use", "policies");
+        metrics.include(documents, "use", "documents");
+        metrics.include(callBodies, "use", "call_bodies");
+        metrics.include(callUploads, "use", "call_uploads");
+        metrics.include(callDownloads, "use", "call_downloads");
+        metrics.include(connections, "use", "connections");
+        return metrics;
     }
 }

@@ -1,5 +1,7 @@
 package io.coffer.gateway.access.share;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.Duration;
@@ -11,6 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -20,18 +23,21 @@ import org.jspecify.annotations.Nullable;
  * <p>A free place goes to the group that has the fewest places, and among equals to the one that was served longest ago. The same rule picks a
  * member of that group. When the queue is full, the newest call of the party with the most waiting calls is refused.
  */
-public final class Turns {
+public final class Turns implements Measured {
     private static final Comparator<Line> NEXT =
             Comparator.<Line>comparingInt(line -> line.running).thenComparingLong(line -> line.served);
     private static final Comparator<Line> LENGTH = Comparator.comparingInt(line -> line.waiting);
 
+    private final MetricSet metrics = new MetricSet();
     private final String work;
     private final Limits limits;
+    private final LongAdder refused = metrics.counter(
+            "coffer.admission.refused",
+            "Calls that were told to slow down because the queue was full or they waited too long");
 
     // All guarded by this.
     private final Line all = new Line(null, "");
     private long ticks;
-    private long refused;
 
     /**
      * @param places for all groups together
@@ -40,9 +46,6 @@ public final class Turns {
      * @param patience the longest wait
      */
     public record Limits(int places, int share, int waiting, Duration patience) {}
-
-    /** @param refused since the start */
-    public record Figures(int running, int waiting, long refused) {}
 
     /** The calls of all parties, of a group, or of a member. Only a member's line has a queue. */
     private final class Line {
@@ -134,6 +137,8 @@ public final class Turns {
     public Turns(String work, Limits limits) {
         this.work = work;
         this.limits = limits;
+        metrics.gauge("coffer.admission.running", "Calls that hold a slot", this::running);
+        metrics.gauge("coffer.admission.waiting", "Calls that wait for a slot", this::waiting);
     }
 
     /** Waits for a place. SlowDown if the queue is full or the wait is too long. */
@@ -178,10 +183,19 @@ public final class Turns {
         turn.line.count(0, -1);
         turn.state = State.ENDED;
         turn.decided.countDown();
-        refused++;
+        refused.increment();
     }
 
-    public synchronized Figures figures() {
-        return new Figures(all.running, all.waiting, refused);
+    private synchronized int running() {
+        return all.running;
+    }
+
+    private synchronized int waiting() {
+        return all.waiting;
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 }

@@ -1,8 +1,11 @@
 package io.coffer.gateway.access.share;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.http.BodyTransfer;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +17,12 @@ import org.jspecify.annotations.Nullable;
  * newcomer's. Within the account it is the one that has sent least, so that uploads which are far along finish even while the cut ones keep
  * coming back. A tenant with more than half of all places loses even a fast upload to a tenant with less than a sixteenth.
  */
-public final class UploadPlaces {
+public final class UploadPlaces implements Measured {
     private static final int SMALL_SHARE_PARTS = 16;
 
+    private final MetricSet metrics = new MetricSet();
     private final int capacity;
+    private final LongAdder refused;
 
     /** The party of each upload, oldest upload first. Guarded by this, as are the counts. */
     private final Map<BodyTransfer, Party> uploads = new LinkedHashMap<>();
@@ -26,6 +31,7 @@ public final class UploadPlaces {
 
     public UploadPlaces(int capacity) {
         this.capacity = capacity;
+        this.refused = SlotMetrics.declare(metrics, capacity, this::used);
     }
 
     /** Gives the upload a place. Returns false if all are taken and no upload can be cut. */
@@ -36,6 +42,7 @@ public final class UploadPlaces {
                 victim = findVictim(_ -> true, rank(capacity / 2 + 1, 0));
             }
             if (victim == null) {
+                refused.increment();
                 return false;
             }
             leave(victim);
@@ -80,5 +87,14 @@ public final class UploadPlaces {
         if (party != null) {
             places.add(party, -1);
         }
+    }
+
+    private synchronized int used() {
+        return uploads.size();
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 }

@@ -1,6 +1,8 @@
 package io.coffer.gateway.api.s3;
 
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.trace.Span;
 import io.coffer.common.trace.TraceParent;
 import io.coffer.common.trace.Tracing;
@@ -53,7 +55,7 @@ import org.slf4j.LoggerFactory;
  * authentication, only a bucket's CORS rules are revealed. Before authorisation, the body is not read, except for the fields of a
  * form. All failures are handled in one place. Thread-safe; each request runs on its own virtual thread.
  */
-public final class S3Service implements ExchangeHandler {
+public final class S3Service implements ExchangeHandler, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(S3Service.class);
 
     /** The longest bucket name that Amazon ever allowed. A name outside the old limits is reported as invalid. */
@@ -71,6 +73,7 @@ public final class S3Service implements ExchangeHandler {
     private static final String CREATE_BUCKET = "s3:CreateBucket";
     private static final String PUT_OBJECT = "s3:PutObject";
 
+    private final MetricSet metrics = new MetricSet();
     private final RequestIds ids;
     private final RequestParser parser;
     private final SenderCheck senders;
@@ -115,11 +118,15 @@ public final class S3Service implements ExchangeHandler {
         this.accessLog = new S3AccessLog(parts.accessLog(), parts.buckets(), parts.access());
         this.admission = new Admission(settings.maxInFlight(), parts.shares(), parts.buckets()::tenantOf);
         this.bodies = new BodyPolicies(parts.shares().documents());
+        metrics.gauge(
+                "coffer.s3.requests.available",
+                "S3 requests that may still begin before clients are told to slow down",
+                admission::available);
     }
 
-    /** Requests that may still begin, for metrics. */
-    public int availablePermits() {
-        return admission.available();
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 
     /** Whether so many clients take objects that hardly another one may. */

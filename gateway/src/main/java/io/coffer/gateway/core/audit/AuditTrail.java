@@ -1,5 +1,7 @@
 package io.coffer.gateway.core.audit;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -9,7 +11,7 @@ import java.util.List;
  * The audit log of a process: it turns events into lines and passes them to every destination. Refusals are limited in number, because
  * anybody can cause them; changes are not, and one that no destination has room for goes to the process's log. Thread-safe.
  */
-public final class AuditTrail implements AuditLog, AutoCloseable {
+public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
     /** How long a stop waits for destinations that are slow. */
     private static final Duration STOP_PATIENCE = Duration.ofSeconds(10);
 
@@ -19,6 +21,7 @@ public final class AuditTrail implements AuditLog, AutoCloseable {
     /** How long a change waits for room at the first destination. This slows a flood down to the speed of the log. */
     private static final Duration ROOM_PATIENCE = Duration.ofSeconds(10);
 
+    private final MetricSet metrics = new MetricSet();
     private final AuditLines format;
     private final InstantSource clock;
     private final List<Destination> destinations;
@@ -40,6 +43,7 @@ public final class AuditTrail implements AuditLog, AutoCloseable {
         int share = Math.ceilDiv(settings.refusalsPerMinute(), SHARES);
         this.accounts = new LineBudget(share, settings.refusalsPerMinute());
         this.strangers = new LineBudget(share, settings.refusalsPerMinute());
+        destinations.forEach(destination -> metrics.include(destination, "sink", destination.name()));
     }
 
     /** Starts a thread for each sink. The sinks are closed with the result. */
@@ -85,9 +89,13 @@ public final class AuditTrail implements AuditLog, AutoCloseable {
         };
     }
 
-    /** For metrics. */
     public List<Destination> destinations() {
         return destinations;
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 
     /** Delivers what still waits. Call it after the last request has been answered. */

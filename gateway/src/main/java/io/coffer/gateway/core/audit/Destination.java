@@ -1,5 +1,7 @@
 package io.coffer.gateway.core.audit;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Brings records to one sink, on a thread of its own. Requests only add to a bounded queue, so a slow sink does not hold up the
  * other sinks. A batch that fails is offered again until it is taken. The series take turns, but changes go first after a failure and at the stop. Thread-safe; the backlogs are guarded by this.
  */
-public final class Destination {
+public final class Destination implements Measured {
     private static final Logger LOG = LoggerFactory.getLogger(Destination.class);
 
     /** The message under which a record appears in the process's log. */
@@ -47,6 +50,7 @@ public final class Destination {
     /** More than fit into a batch. */
     private static final int MAX_BATCH_LINES = 4096;
 
+    private final MetricSet metrics = new MetricSet();
     private final AuditSink sink;
     private final AuditLines format;
     private final InstantSource clock;
@@ -54,8 +58,10 @@ public final class Destination {
     private final Map<Series, Backlog> backlogs = new EnumMap<>(Series.class);
     private final Thread writer;
     private final CountDownLatch stopping = new CountDownLatch(1);
-    private long written;
-    private long failures;
+    private final LongAdder written =
+            metrics.counter("coffer.audit.written", "Records that the destination has accepted");
+    private final LongAdder failures =
+            metrics.counter("coffer.audit.failures", "Attempts to deliver records that failed");
     private boolean failing;
 
     /** The series that was served longest ago comes first. */
@@ -76,8 +82,16 @@ public final class Destination {
         for (Series series : Series.values()) {
             long maxBytes = series == Series.CHANGES ? CHANGES_BYTES : OTHER_BYTES;
             backlogs.put(series, new Backlog(series, maxBytes, ticker.nanos()));
+            for (DropReason reason : DropReason.values()) {
+                metrics.labelled("series", series.label(), "reason", reason.label())
+                        .counter(
+                                "coffer.audit.dropped",
+                                "Records that the destination will never get",
+                                () -> dropped(series, reason));
+            }
         }
         this.writer = Thread.ofPlatform().name("audit-" + sink.name()).daemon().unstarted(this::run);
+        metrics.gauge("coffer.audit.waiting", "Records that wait for the destination", this::waiting);
     }
 
     void start() {
@@ -229,7 +243,7 @@ public final class Destination {
 
     private synchronized void settle(Backlog.Batch batch, boolean accepted) {
         backlog(batch.series()).settle(batch, accepted, ticker.nanos());
-        written += accepted ? batch.lines().size() : 0;
+        written.add(accepted ? batch.lines().size() : 0);
         if (accepted) {
             batchLines = Math.min(MAX_BATCH_LINES, batchLines + batchLines / 8 + 1);
         }
@@ -244,7 +258,7 @@ public final class Destination {
     }
 
     private synchronized void countFailure() {
-        failures++;
+        failures.increment();
         failing = true;
         notifyAll();
     }
@@ -261,22 +275,17 @@ public final class Destination {
         return sink.name();
     }
 
-    /** The records that the sink has taken. */
-    public synchronized long written() {
-        return written;
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 
     /** The records that wait for the sink. */
-    public synchronized long waiting() {
+    synchronized long waiting() {
         return backlogs.values().stream().mapToLong(Backlog::size).sum();
     }
 
-    /** The calls to the sink that failed. */
-    public synchronized long failures() {
-        return failures;
-    }
-
-    public synchronized long dropped(Series series, DropReason reason) {
+    synchronized long dropped(Series series, DropReason reason) {
         return backlog(series).dropped(reason);
     }
 }

@@ -1,61 +1,32 @@
 package io.coffer.gateway.core.http;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What a server is doing, for metrics. Thread-safe. */
-public final class HttpCounters {
+/** The counters that the connections of a server share. Thread-safe. */
+public final class HttpCounters implements Measured {
+    private final MetricSet metrics = new MetricSet();
     final AtomicInteger connections = new AtomicInteger();
     final AtomicInteger requests = new AtomicInteger();
-    final LongAdder accepted = new LongAdder();
+    public final LongAdder accepted = new LongAdder();
     final LongAdder refused = new LongAdder();
     final LongAdder started = new LongAdder();
-    final LongAdder faults = new LongAdder();
-    final LongAdder timeouts = new LongAdder();
-    final LongAdder received = new LongAdder();
-    final LongAdder sent = new LongAdder();
+    final LongAdder faults = metrics.counter("coffer.http.faults", "Malformed HTTP requests");
+    final LongAdder timeouts = metrics.counter(
+            "coffer.http.timeouts",
+            "Connections closed because the client sent too slowly, or read too slowly while memory was short");
+    final LongAdder received = metrics.counter("coffer.http.received.bytes", "Bytes received");
+    final LongAdder sent = metrics.counter("coffer.http.sent.bytes", "Bytes sent");
 
-    HttpCounters() {}
-
-    public int openConnections() {
-        return connections.get();
+    HttpCounters() {
+        metrics.gauge("coffer.http.connections", "Open connections", connections::get);
+        metrics.gauge("coffer.http.requests.in.flight", "Requests in progress", requests::get);
     }
 
-    public int requestsInFlight() {
-        return requests.get();
-    }
-
-    /** Connections accepted since the start. */
-    public long connectionsAccepted() {
-        return accepted.sum();
-    }
-
-    /** Connections turned away because there were too many. */
-    public long connectionsRefused() {
-        return refused.sum();
-    }
-
-    /** Requests handed to the handler since the start. */
-    public long requestsStarted() {
-        return started.sum();
-    }
-
-    /** Requests the server refused by itself. */
-    public long faults() {
-        return faults.sum();
-    }
-
-    /** Connections closed because the client was too slow. */
-    public long timeouts() {
-        return timeouts.sum();
-    }
-
-    /** Bytes of HTTP, heads and framing included, TLS not. */
-    public long bytesReceived() {
-        return received.sum();
-    }
-
-    public long bytesSent() {
-        return sent.sum();
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 }

@@ -1,5 +1,7 @@
 package io.coffer.gateway.core.http;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PoolArenaMetric;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -31,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** An HTTP/1.1 server on one port or several, which share its limits. Thread-safe; starts in its constructor and is closed once. */
-public final class HttpServer implements AutoCloseable {
+public final class HttpServer implements AutoCloseable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
 
     private static final int BACKLOG = 1024;
@@ -204,6 +206,7 @@ public final class HttpServer implements AutoCloseable {
                     loops.transport().name(),
                     port.secure() ? "TLS" : "plain");
         }
+        metrics().onScrape(this::measure);
     }
 
     private static Duration tick(HttpLimits limits) {
@@ -254,7 +257,7 @@ public final class HttpServer implements AutoCloseable {
         counters.accepted.increment();
         counters.connections.incrementAndGet();
         channel.closeFuture().addListener(_ -> counters.connections.decrementAndGet());
-        if (counters.openConnections() - refused.size() > context.limits().maxConnections()
+        if (counters.connections.get() - refused.size() > context.limits().maxConnections()
                 && !connections.evictIdle()) {
             counters.refused.increment();
             refuse(channel, secure != null);
@@ -293,7 +296,7 @@ public final class HttpServer implements AutoCloseable {
         HttpLimits limits = context.limits();
         int most = limits.maxConnections();
         return shortOfMemory.getAsBoolean()
-                || context.counters().openConnections() > most - most / CONNECTIONS_PER_FREE
+                || context.counters().connections.get() > most - most / CONNECTIONS_PER_FREE
                 || allocator.pinnedDirectMemory()
                         > BODIES_PER_NETWORK_BYTES * limits.body().bytesTotal();
     }
@@ -309,12 +312,12 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /** When the certificate ends that new connections are shown; empty without TLS. */
-    public Optional<Instant> certificateExpires() {
+    Optional<Instant> certificateExpires() {
         return tls == null ? Optional.empty() : Optional.of(tls.expires());
     }
 
     /** When the certificates for host names end, by their labels. */
-    public Map<String, Instant> hostCertificatesExpire() {
+    Map<String, Instant> hostCertificatesExpire() {
         return tls == null ? Map.of() : tls.othersExpire();
     }
 
@@ -329,9 +332,25 @@ public final class HttpServer implements AutoCloseable {
         return context.counters();
     }
 
-    /** Bytes that the server's buffers take outside the heap, in use or kept for the next request. */
-    public long directMemoryBytes() {
-        return allocator.metric().usedDirectMemory();
+    @Override
+    public MetricSet metrics() {
+        return context.counters().metrics();
+    }
+
+    private void measure(MetricSet now) {
+        now.gauge("coffer.http.direct.bytes", "Memory outside the heap", allocator.metric()::usedDirectMemory);
+        now.gauge(
+                "coffer.http.certificate.expiry.seconds",
+                "The certificate's expiry time, in seconds since 1970; NaN without TLS",
+                () -> certificateExpires()
+                        .map(end -> (double) end.getEpochSecond())
+                        .orElse(Double.NaN));
+        hostCertificatesExpire()
+                .forEach((label, end) -> now.labelled("certificate", label)
+                        .gauge(
+                                "coffer.http.host.certificate.expiry.seconds",
+                                "The expiry time of a certificate of tls.directory or of a site's domain, in seconds since 1970",
+                                end::getEpochSecond));
     }
 
     /** Buffers in use; 0 once closed, unless one was lost. */
@@ -369,7 +388,8 @@ public final class HttpServer implements AutoCloseable {
         try {
             finished = connections.awaitEmpty(deadline.toNanos());
             if (!finished) {
-                LOG.warn("{} connections are cut", context.counters().openConnections());
+                LOG.warn(
+                        "{} connections are cut", context.counters().connections.get());
                 connections.each(HttpConnection::abort);
                 connections.awaitEmpty(LAST_CALL.toNanos());
             }

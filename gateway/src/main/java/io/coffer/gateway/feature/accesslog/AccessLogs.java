@@ -4,6 +4,8 @@ import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.grants.AccessLists;
@@ -38,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * those that have not arrived since the tick before are written to the gateway's disk. So a line is in memory only for two ticks at most.
  * Thread-safe.
  */
-public final class AccessLogs implements AccessLog {
+public final class AccessLogs implements AccessLog, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(AccessLogs.class);
 
     /** Two of these are less than the second that a killed gateway may lose. */
@@ -96,8 +98,9 @@ public final class AccessLogs implements AccessLog {
         return configurations;
     }
 
-    public LogLedger ledger() {
-        return ledger;
+    @Override
+    public MetricSet metrics() {
+        return ledger.metrics();
     }
 
     /** Records nothing before {@link #start}. */

@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.accesslog;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -8,13 +10,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts where the lines of access logs are, and holds them to the room that they may take. Thread-safe. */
-public final class LogLedger {
+public final class LogLedger implements Measured {
+    private final MetricSet metrics = new MetricSet();
     private final Room room;
     private final AtomicLong memory = new AtomicLong();
     private final AtomicLong disk = new AtomicLong();
-    private final LongAdder stored = new LongAdder();
-    private final LongAdder objects = new LongAdder();
-    private final LongAdder failures = new LongAdder();
+    private final LongAdder stored =
+            metrics.counter("coffer.access.log.stored", "Lines of access logs that are safe in the cluster");
+    private final LongAdder objects =
+            metrics.counter("coffer.access.log.objects", "Objects of access logs that were delivered");
+    private final LongAdder failures =
+            metrics.counter("coffer.access.log.failures", "Attempts to write to a target that failed and are repeated");
     private final Map<Loss, LongAdder> dropped = new EnumMap<>(Loss.class);
 
     /**
@@ -43,8 +49,16 @@ public final class LogLedger {
     LogLedger(Room room) {
         this.room = room;
         for (Loss loss : Loss.values()) {
-            dropped.put(loss, new LongAdder());
+            dropped.put(
+                    loss,
+                    metrics.labelled("reason", loss.label())
+                            .counter(
+                                    "coffer.access.log.dropped",
+                                    "Lines that will never be delivered: full, refused by the target, or unreadable"));
         }
+        metrics.gauge("coffer.access.log.memory.bytes", "Lines of access logs that wait in memory", memory::get);
+        metrics.gauge(
+                "coffer.access.log.disk.bytes", "Lines of access logs that wait on the gateway's disk", disk::get);
     }
 
     Room room() {
@@ -84,32 +98,13 @@ public final class LogLedger {
         Objects.requireNonNull(dropped.get(why)).add(lines);
     }
 
-    /** Bytes of the lines that wait in memory. */
-    public long memoryBytes() {
-        return memory.get();
-    }
-
     /** Bytes of the lines that wait on the gateway's disk. */
-    public long diskBytes() {
+    long diskBytes() {
         return disk.get();
     }
 
-    /** Lines that are safe in the cluster. */
-    public long stored() {
-        return stored.sum();
-    }
-
-    /** Objects that were made visible. */
-    public long objects() {
-        return objects.sum();
-    }
-
-    /** Attempts to write to a target that failed, and will be repeated. */
-    public long failures() {
-        return failures.sum();
-    }
-
-    public long dropped(Loss why) {
-        return Objects.requireNonNull(dropped.get(why)).sum();
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 }

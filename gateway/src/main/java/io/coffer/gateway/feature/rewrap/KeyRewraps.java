@@ -29,8 +29,8 @@ public final class KeyRewraps {
     /** Released when there is something to do. */
     private final Semaphore asked = new Semaphore(0);
 
-    private final LongAdder scanned = new LongAdder();
-    private final LongAdder renewed = new LongAdder();
+    private final LongAdder scanned;
+    private final LongAdder renewed;
 
     /**
      * What it stands on.
@@ -48,6 +48,10 @@ public final class KeyRewraps {
     public KeyRewraps(Parts parts) {
         this.parts = parts;
         this.document = new RewrapDocument(parts.metadata());
+        this.scanned = parts.metadata().metrics().counter("coffer.rewrap.rows", "Rows scanned for data keys to rewrap");
+        this.renewed = parts.metadata()
+                .metrics()
+                .counter("coffer.rewrap.seals", "Data keys rewrapped with a newer key version");
     }
 
     /** All that run, and those that were the last of their key. */
@@ -114,15 +118,5 @@ public final class KeyRewraps {
     public Rewrapper start(NodeId self) {
         return Rewrapper.start(
                 parts, document, new Rewrapper.Self(self.value(), asked, scanned, renewed), Ticker.SYSTEM);
-    }
-
-    /** Rows that were looked at here, since the start. */
-    public long scanned() {
-        return scanned.sum();
-    }
-
-    /** Seals that were replaced from here, since the start. */
-    public long renewed() {
-        return renewed.sum();
     }
 }

@@ -1,5 +1,7 @@
 package io.coffer.gateway.store.compression;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * dataservers are told its length before its first byte. Nobody waits for this memory: an upload that gets none stores its bytes as they are.
  * Thread-safe.
  */
-public final class Compressor {
+public final class Compressor implements Measured {
     private static final Logger LOG = LoggerFactory.getLogger(Compressor.class);
 
     /** Of so many bytes of the heap, one may hold extents that are being collected. */
@@ -23,24 +25,19 @@ public final class Compressor {
     /** A very long body is assured of more, so that the metadata never list many more extents of it than this. */
     private static final int EXTENTS_PER_BODY = 1000;
 
+    private final MetricSet metrics = new MetricSet();
     private final long memoryBytes;
     private final AtomicLong held = new AtomicLong();
-    private final LongAdder plain = new LongAdder();
-    private final LongAdder stored = new LongAdder();
-    private final LongAdder incompressible = new LongAdder();
-    private final LongAdder untried = new LongAdder();
-
-    /**
-     * What became of the bytes that were to be compressed, since the start.
-     *
-     * @param plainBytes the clients' bytes in compressed extents
-     * @param storedBytes what these extents have instead
-     * @param incompressibleBytes were stored as they are, because compressing them brought nothing
-     * @param untriedBytes were stored as they are, for lack of memory or of the library
-     * @param heldBytes the memory that is taken now
-     */
-    public record Figures(
-            long plainBytes, long storedBytes, long incompressibleBytes, long untriedBytes, long heldBytes) {}
+    private final LongAdder plain =
+            metrics.counter("coffer.compression.plain.bytes", "The original size of data that were stored compressed");
+    private final LongAdder stored =
+            metrics.counter("coffer.compression.stored.bytes", "The size of the same data after compression");
+    private final LongAdder incompressible = metrics.counter(
+            "coffer.compression.incompressible.bytes",
+            "Bytes that were stored as they are because a sample did not shrink");
+    private final LongAdder untried = metrics.counter(
+            "coffer.compression.untried.bytes",
+            "Bytes that were stored as they are for lack of memory or of the library");
 
     /** Loads the native library when it is first needed, so that a store which compresses nothing never does. */
     private static final class Library {
@@ -63,6 +60,10 @@ public final class Compressor {
 
     public Compressor(long memoryBytes) {
         this.memoryBytes = memoryBytes;
+        metrics.gauge(
+                "coffer.compression.memory.bytes",
+                "Heap that is set aside for extents that are being compressed",
+                held::get);
     }
 
     /**
@@ -103,7 +104,8 @@ public final class Compressor {
         untried.add(bytes);
     }
 
-    public Figures figures() {
-        return new Figures(plain.sum(), stored.sum(), incompressible.sum(), untried.sum(), held.get());
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 }

@@ -5,6 +5,8 @@ import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.Member;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MemberHealth;
 
@@ -12,9 +14,21 @@ import io.coffer.gateway.store.metadata.MemberHealth;
  * Holds the dependencies that chunk readers and writers share.
  *
  * @param location of this gateway, {@code site/rack/host}; empty when all nodes are as near
+ * @param metrics where the readers and writers declare their counters
  */
 public record ChunkPlaces(
-        ClusterMapCache maps, ChunkStores stores, MemberHealth health, RepairRequests repairs, String location) {
+        ClusterMapCache maps,
+        ChunkStores stores,
+        MemberHealth health,
+        RepairRequests repairs,
+        String location,
+        MetricSet metrics)
+        implements Measured {
+    public ChunkPlaces(
+            ClusterMapCache maps, ChunkStores stores, MemberHealth health, RepairRequests repairs, String location) {
+        this(maps, stores, health, repairs, location, new MetricSet());
+    }
+
     ChunkStore store(Member.Location place) throws ChunkException {
         return stores.of(place.node())
                 .orElseThrow(() -> new ChunkException(ChunkError.UNAVAILABLE, "unknown node " + place.node()));

@@ -31,10 +31,11 @@ final class ChunkReads {
     static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
 
     private final ChunkPlaces places;
-    private final LongAdder failures = new LongAdder();
+    private final LongAdder failures;
 
     ChunkReads(ChunkPlaces places) {
         this.places = places;
+        this.failures = places.metrics().counter("coffer.reads.copies.failed", "Copies that could not be read");
     }
 
     /** A race of reads of one range from several places. */
@@ -80,11 +81,6 @@ final class ChunkReads {
     /** Notes that a place kept a reader waiting for so long. */
     void slow(ReadOrder.Copy copy, long nanos) {
         places.health().slow(copy.place(), Duration.ofNanos(nanos));
-    }
-
-    /** Chunks that could not be read, since the start. */
-    long failures() {
-        return failures.sum();
     }
 
     /** A place that can't be asked now may have what another one hasn't. */

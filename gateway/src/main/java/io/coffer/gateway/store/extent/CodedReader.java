@@ -7,6 +7,7 @@ import io.coffer.common.erasure.ErasureCode;
 import io.coffer.common.erasure.Striping;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.Hedging;
 import io.coffer.gateway.store.placement.ReadOrder;
@@ -48,22 +49,15 @@ final class CodedReader {
     private final ChunkReads reads;
     private final BufferPool buffers;
     private final BufferPool cells = BufferPool.ofCount(Striping.CELL_BYTES, CELLS);
-    private final Hedging hedging = new Hedging();
-    private final LongAdder rebuiltBytes = new LongAdder();
+    private final Hedging hedging;
+    private final LongAdder rebuiltBytes;
 
-    CodedReader(ChunkReads reads, BufferPool buffers) {
+    CodedReader(ChunkReads reads, BufferPool buffers, MetricSet metrics) {
         this.reads = reads;
         this.buffers = buffers;
-    }
-
-    /** Bytes that were rebuilt from other chunks, since the start. */
-    long rebuiltBytes() {
-        return rebuiltBytes.sum();
-    }
-
-    /** Reads that were late, so that others were asked, since the start. */
-    long hedges() {
-        return hedging.hedges();
+        this.hedging = new Hedging(metrics);
+        this.rebuiltBytes = metrics.counter(
+                "coffer.reads.rebuilt.bytes", "Bytes of coded extents that reads computed from other chunks");
     }
 
     /**

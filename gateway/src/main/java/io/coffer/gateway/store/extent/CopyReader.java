@@ -19,17 +19,13 @@ final class CopyReader {
     private final ChunkReads reads;
     private final ChunkPlaces places;
     private final BufferPool buffers;
-    private final Hedging hedging = new Hedging();
+    private final Hedging hedging;
 
     CopyReader(ChunkReads reads, ChunkPlaces places, BufferPool buffers) {
         this.reads = reads;
         this.places = places;
         this.buffers = buffers;
-    }
-
-    /** Reads of which another copy was asked because the first was slow, since the start. */
-    long hedges() {
-        return hedging.hedges();
+        this.hedging = new Hedging(places.metrics());
     }
 
     /**

@@ -13,6 +13,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.metadata.cluster.MissedWrite;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.DegradedWrites;
 import io.coffer.gateway.store.placement.VolumePlacement;
@@ -45,7 +46,7 @@ public final class ExtentPlacer {
     private final Supplier<RandomGenerator> random;
     private final RetryBudget kept = new RetryBudget();
     private final AtomicLong turns = new AtomicLong();
-    private final LongAdder moves = new LongAdder();
+    private final LongAdder moves;
     private volatile VolumePlacement placement = new VolumePlacement(ClusterMap.EMPTY);
 
     public ExtentPlacer(
@@ -54,6 +55,8 @@ public final class ExtentPlacer {
         this.degraded = degraded;
         this.clock = clock;
         this.random = random;
+        this.moves = places.metrics()
+                .counter("coffer.writes.rerouted", "Extents written again to another volume because a member failed");
     }
 
     /** The policy of this name, which may be newer than the cluster map here. */
@@ -69,14 +72,13 @@ public final class ExtentPlacer {
         return Math.ceilDiv(length, scheme.readQuorum()) * scheme.width();
     }
 
+    MetricSet metrics() {
+        return places.metrics();
+    }
+
     /** An extent that began in one volume goes to another. */
     void moving() {
         moves.increment();
-    }
-
-    /** Since the start. */
-    public long moves() {
-        return moves.sum();
     }
 
     RetryBudget kept() {

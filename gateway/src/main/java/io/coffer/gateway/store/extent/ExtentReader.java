@@ -33,7 +33,7 @@ public final class ExtentReader {
         this.buffers = buffers;
         this.reads = new ChunkReads(places);
         this.copies = new CopyReader(reads, places, buffers);
-        this.codes = new CodedReader(reads, buffers);
+        this.codes = new CodedReader(reads, buffers, places.metrics());
     }
 
     /**
@@ -187,20 +187,5 @@ public final class ExtentReader {
     @FunctionalInterface
     interface Pieces {
         void accept(ByteBuffer piece) throws ChunkException;
-    }
-
-    /** Reads of which another place was asked because the first was slow, since the start. */
-    public long hedges() {
-        return copies.hedges() + codes.hedges();
-    }
-
-    /** Chunks that could not be read, since the start. */
-    public long failures() {
-        return reads.failures();
-    }
-
-    /** Bytes of coded extents that were rebuilt from other chunks, since the start. */
-    public long rebuiltBytes() {
-        return codes.rebuiltBytes();
     }
 }

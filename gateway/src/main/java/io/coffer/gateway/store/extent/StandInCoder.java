@@ -33,17 +33,16 @@ public final class StandInCoder {
     private final ExtentPlacer placer;
     private final ExtentReader reader;
 
-    private final LongAdder codedBytes = new LongAdder();
+    private final LongAdder codedBytes;
 
     public StandInCoder(MetadataService metadata, ExtentPlacer placer, ExtentReader reader) {
         this.metadata = metadata;
         this.placer = placer;
         this.reader = reader;
-    }
-
-    /** Returns the bytes of temporarily replicated extents that this process has replaced. */
-    public long codedBytes() {
-        return codedBytes.sum();
+        this.codedBytes = placer.metrics()
+                .counter(
+                        "coffer.standins.coded.bytes",
+                        "Bytes of temporarily replicated extents that were later erasure-coded");
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.coffer.gateway.store.kms;
 
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import java.time.Duration;
 import java.util.HashMap;
@@ -13,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Looks after the root keys. A process that has unwrapped the key store's keys needs no root key until it is started again, so that one which was
  * lost in the meantime would be noticed when nothing can be read any more. One thread of its own looks; the rest is thread-safe.
  */
-public final class RootKeyWatch implements AutoCloseable {
+public final class RootKeyWatch implements AutoCloseable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(RootKeyWatch.class);
 
     private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
@@ -23,6 +25,7 @@ public final class RootKeyWatch implements AutoCloseable {
     /** Looks in the time that is left, so that a renewal may fail a few times. */
     private static final int LOOKS = 4;
 
+    private final MetricSet metrics = new MetricSet();
     private final List<RootKey> keys;
     private final Ticker ticker;
     private final Thread thread;
@@ -39,6 +42,14 @@ public final class RootKeyWatch implements AutoCloseable {
         this.keys = roots.keys();
         this.ticker = ticker;
         this.thread = Thread.ofVirtual().name("root-key-watch").unstarted(this::run);
+        metrics.gauge(
+                "coffer.root.key.usable",
+                "1 if the root key was usable at the last check, else 0",
+                () -> isUsable() ? 1 : 0);
+        metrics.gauge(
+                "coffer.vault.token.left.seconds",
+                "The remaining lifetime of the Vault token; NaN if it does not expire",
+                this::tokenSeconds);
     }
 
     /** Looks now, and again and again until it is closed. */
@@ -102,18 +113,23 @@ public final class RootKeyWatch implements AutoCloseable {
     }
 
     /** Whether the key store's keys could be unwrapped at the last look. */
-    public boolean isUsable() {
+    boolean isUsable() {
         return seen.usable();
     }
 
     /** How long the token that a root key is used with still lives, in seconds; NaN where none ends. */
-    public double tokenSeconds() {
+    double tokenSeconds() {
         Seen last = seen;
         if (last.left() == null) {
             return Double.NaN;
         }
         Duration since = Duration.ofNanos(ticker.nanos() - last.nanos());
         return Math.max(0, last.left().minus(since).toSeconds());
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 
     @Override

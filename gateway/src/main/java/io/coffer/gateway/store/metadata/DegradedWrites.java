@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +24,12 @@ public final class DegradedWrites {
     private static final int MAX_PER_COMMAND = 1000;
 
     private final MetadataService metadata;
+    private final LongAdder writes;
 
     /** The entries of the next command, or null if there are none. This field and the next are guarded by {@code this}. */
     private @Nullable Batch waiting;
 
     private boolean running;
-    private long writes;
 
     private record Slot(VolumeId volume, long epoch, int index) {}
 
@@ -44,6 +45,8 @@ public final class DegradedWrites {
 
     public DegradedWrites(MetadataService metadata) {
         this.metadata = metadata;
+        this.writes = metadata.metrics()
+                .counter("coffer.writes.degraded", "Extents acknowledged without one of their volume members");
     }
 
     /**
@@ -76,17 +79,12 @@ public final class DegradedWrites {
             waiting = batch;
         }
         batch.writes++;
-        writes++;
+        writes.increment();
         for (MissedWrite write : missed) {
             batch.bornMillis.merge(
                     new Slot(write.volume(), write.epoch(), write.index()), write.bornMillis(), Math::min);
         }
         return batch;
-    }
-
-    /** Since the start. */
-    public synchronized long writes() {
-        return writes;
     }
 
     /** Writes that wait for the next command. */

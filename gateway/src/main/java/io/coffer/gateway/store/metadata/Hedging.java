@@ -1,6 +1,8 @@
 package io.coffer.gateway.store.metadata;
 
+import io.coffer.common.metric.MetricSet;
 import java.time.Duration;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Decides when to send a slow read to another replica too: after the 95th percentile of recent read times, and for at most 5 % of
@@ -24,9 +26,14 @@ public final class Hedging {
     /** Hedges saved up while none were needed: when a node freezes, the reads under way there are all hedged at once. */
     static final double MAX_SAVED = 64;
 
+    private final LongAdder hedges;
     private double estimateNanos = Duration.ofMillis(20).toNanos();
     private double saved = MAX_SAVED;
-    private long hedges;
+
+    public Hedging(MetricSet metrics) {
+        this.hedges = metrics.counter(
+                "coffer.reads.hedged", "Reads that also went to another copy because the first was slow");
+    }
 
     /** Notes how long a read took that wasn't given up. */
     public synchronized void took(long nanos) {
@@ -46,12 +53,7 @@ public final class Hedging {
             return false;
         }
         saved--;
-        hedges++;
+        hedges.increment();
         return true;
-    }
-
-    /** Since the start. */
-    public synchronized long hedges() {
-        return hedges;
     }
 }

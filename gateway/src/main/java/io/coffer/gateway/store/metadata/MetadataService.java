@@ -26,6 +26,8 @@ import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.value.SystemGroupCalls;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.trace.Span;
 import io.coffer.common.trace.Tracing;
 import io.coffer.common.trace.Work;
@@ -58,7 +60,7 @@ import org.slf4j.LoggerFactory;
  * moved, and retries a call that found no leader until its deadline, always under the same request id. Without a leader the call
  * fails with ServiceUnavailable at the deadline; under overload it fails early with SlowDown. Thread-safe.
  */
-public final class MetadataService implements SystemGroupCalls<RequestException> {
+public final class MetadataService implements SystemGroupCalls<RequestException>, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataService.class);
 
     /** How often a call follows a partition map that changed under it. */
@@ -73,12 +75,15 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
+    private final MetricSet metrics = new MetricSet();
     private final MetadataClient client;
     private final InstantSource idClock;
     private final Supplier<RandomGenerator> random;
     private final Duration deadline;
-    private final LongAdder repeats = new LongAdder();
-    private final LongAdder unanswered = new LongAdder();
+    private final LongAdder repeats =
+            metrics.counter("coffer.metadata.calls.repeated", "Calls to metadata groups that were retried");
+    private final LongAdder unanswered =
+            metrics.counter("coffer.metadata.calls.given.up", "Calls to metadata groups that were given up");
 
     /** The last cluster version seen. It never decreases. */
     private volatile int version = KnownVersions.FIRST;
@@ -95,14 +100,9 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
         this.deadline = deadline;
     }
 
-    /** Calls that were made again, since the start: no leader was found, or it had too much to do. */
-    public long repeats() {
-        return repeats.sum();
-    }
-
-    /** Calls that were given up, since the start. */
-    public long unanswered() {
-        return unanswered.sum();
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 
     /** The bucket that has this {@link Bucket#qualifiedName}, in a spelling that it answers to. NoSuchBucket when there is none, or not yet. */

@@ -42,21 +42,6 @@ public final class ObjectReader {
         this.buffers = new DownloadBuffers(buffers);
     }
 
-    /** Reads of which another copy was asked because the first was slow, since the start. */
-    public long hedges() {
-        return extents.hedges();
-    }
-
-    /** Copies that could not be read, since the start. */
-    public long failedCopies() {
-        return extents.failures();
-    }
-
-    /** Bytes of coded extents that were rebuilt from other chunks, since the start. */
-    public long rebuiltBytes() {
-        return extents.rebuiltBytes();
-    }
-
     ExtentReader extents() {
         return extents;
     }

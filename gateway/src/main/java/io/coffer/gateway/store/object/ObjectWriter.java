@@ -43,7 +43,7 @@ public final class ObjectWriter {
     private final ExtentReader reader;
     private final Settings settings;
     private final Compressor compressor;
-    private final LongAdder standIns = new LongAdder();
+    private final LongAdder standIns;
 
     /**
      * @param inlineLimit the longest body that goes into metadata, in bytes
@@ -80,6 +80,11 @@ public final class ObjectWriter {
         this.reader = reader.extents();
         this.settings = settings;
         this.compressor = compressor;
+        this.standIns = places.metrics()
+                .counter(
+                        "coffer.writes.standins",
+                        "Extents temporarily replicated because no erasure-coded volume accepted them");
+        places.metrics().include(compressor);
     }
 
     /** Stores a body that is neither compressed nor encrypted. */
@@ -119,20 +124,6 @@ public final class ObjectWriter {
         return length == 0 || length <= settings.inlineLimit() && mayInline(bucket)
                 ? inline(body, (int) length, digests, sealer)
                 : extents(bucket, key, body, digests, sealer, compress);
-    }
-
-    /** Extents that were written again to another volume because a member failed, since the start. */
-    public long reroutes() {
-        return placer.moves();
-    }
-
-    /** Extents that were kept as copies because no coded volume took them, since the start. */
-    public long standIns() {
-        return standIns.sum();
-    }
-
-    public Compressor.Figures compression() {
-        return compressor.figures();
     }
 
     /** A coder of stand-ins that shares this writer's memory and what it knows of the members. */

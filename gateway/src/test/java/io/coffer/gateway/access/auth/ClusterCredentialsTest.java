@@ -87,7 +87,8 @@ final class ClusterCredentialsTest {
             assertThat(group.calls()).isEmpty();
         }
         assertThat(credentials.find("A")).isPresent();
-        assertThat(credentials.loads.figures().running()).isZero();
+        assertThat(credentials.loads.metrics().value("coffer.admission.running"))
+                .isZero();
         try (AutoCloseable _ = FullQueues.fill(credentials.loads, new Party("A", ""))) {
             assertThat(credentials.find("A")).isPresent();
         }

@@ -81,7 +81,9 @@ final class CredentialMemoryTest extends IdentityFixture {
                     .isEqualTo(rights.policies(Match.Source.IDENTITY));
             memory.hold(sender);
         }
-        assertThat(memory.figures().used()).isEqualTo(rights.bytes()).isGreaterThan(5L << 20);
+        assertThat(memory.metrics().value("coffer.request.memory.bytes"))
+                .isEqualTo(rights.bytes())
+                .isGreaterThan(5L << 20);
         group.forgetCalls();
         sign(here, first);
         assertThat(group.calls()).as("the first session is still known").isEmpty();

@@ -9,9 +9,9 @@ public final class FullQueues {
 
     /** Joins the queue until a call is refused. The result ends all these calls. */
     public static AutoCloseable fill(Turns turns, Party party) {
-        long refused = turns.figures().refused();
+        long refused = turns.metrics().value("coffer.admission.refused");
         List<Turns.Turn> calls = Stream.generate(() -> turns.join(party))
-                .takeWhile(_ -> turns.figures().refused() == refused)
+                .takeWhile(_ -> turns.metrics().value("coffer.admission.refused") == refused)
                 .toList();
         return () -> calls.forEach(Turns.Turn::close);
     }

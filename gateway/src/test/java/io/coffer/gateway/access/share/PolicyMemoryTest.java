@@ -13,6 +13,7 @@ import io.coffer.gateway.core.policy.Rights;
 import io.coffer.gateway.core.sender.Identity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class PolicyMemoryTest {
@@ -57,7 +58,9 @@ final class PolicyMemoryTest {
                 .isSameAs(PolicyMemory.Lease.NONE);
         fill("mall", 4, 4);
         leases.forEach(PolicyMemory.Lease::close);
-        assertThat(memory.figures()).isEqualTo(new SharedBytes.Figures(0, 24 * BYTES, 4));
+        assertThat(Stream.of("bytes", "limit.bytes", "refused")
+                        .map(name -> memory.metrics().value("coffer.request.memory." + name)))
+                .containsExactly(0L, 24L * BYTES, 4L);
     }
 
     @Test
@@ -66,8 +69,8 @@ final class PolicyMemoryTest {
         PolicyMemory.Lease first = memory.hold(sender);
         PolicyMemory.Lease second = memory.hold(sender);
         first.close();
-        assertThat(memory.figures().used()).isEqualTo(BYTES);
+        assertThat(memory.metrics().value("coffer.request.memory.bytes")).isEqualTo(BYTES);
         second.close();
-        assertThat(memory.figures().used()).isZero();
+        assertThat(memory.metrics().value("coffer.request.memory.bytes")).isZero();
     }
 }

@@ -40,7 +40,7 @@ final class TurnsTest {
         for (int i = 0; i < 10; i++) {
             turns.join(new Party("one", "account " + i));
         }
-        assertThat(turns.figures()).isEqualTo(new Turns.Figures(2, 8, 0));
+        assertCounts(turns, 2, 8, 0);
         assertThat(turns.join(OTHER).isRunning()).isTrue();
     }
 
@@ -63,7 +63,7 @@ final class TurnsTest {
         Turns turns = turns(1, 1, 3);
         List<Turns.Turn> crowd = join(turns, ONE, 4);
         Turns.Turn turn = turns.join(OTHER);
-        assertThat(turns.figures()).isEqualTo(new Turns.Figures(1, 3, 1));
+        assertCounts(turns, 1, 3, 1);
         assertRefused(crowd.get(3));
         crowd.get(0).close();
         crowd.get(1).close();
@@ -77,7 +77,7 @@ final class TurnsTest {
         assertRefused(turns.join(OTHER));
         first.close();
         first.close();
-        assertThat(turns.figures()).isEqualTo(new Turns.Figures(0, 0, 1));
+        assertCounts(turns, 0, 0, 1);
     }
 
     @Test
@@ -97,7 +97,7 @@ final class TurnsTest {
                 assertThat(atOnce.get()).isBetween(1, 3);
             }
         }
-        assertThat(turns.figures()).isEqualTo(new Turns.Figures(0, 0, 0));
+        assertCounts(turns, 0, 0, 0);
     }
 
     @Test
@@ -105,5 +105,11 @@ final class TurnsTest {
         assertThat(Party.at(InetAddress.ofLiteral("2001:db8::1"), ""))
                 .isEqualTo(Party.at(InetAddress.ofLiteral("2001:db8::2"), ""))
                 .isNotEqualTo(Party.at(InetAddress.ofLiteral("2001:db8:0:1::1"), ""));
+    }
+
+    private static void assertCounts(Turns turns, long running, long waiting, long refused) {
+        assertThat(Stream.of("running", "waiting", "refused")
+                        .map(name -> turns.metrics().value("coffer.admission." + name)))
+                .containsExactly(running, waiting, refused);
     }
 }

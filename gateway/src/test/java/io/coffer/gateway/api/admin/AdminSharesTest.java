@@ -32,7 +32,7 @@ final class AdminSharesTest extends TenantsFixture {
         }
         use(lab);
         call("GET whoami");
-        assertThat(calls.figures().running()).isZero();
+        assertThat(calls.metrics().value("coffer.admission.running")).isZero();
     }
 
     @Test

@@ -80,7 +80,7 @@ final class SimulationLimitsTest extends IamFixture {
                 assertThat(call(otherRoot, "SimulateCustomPolicy", question).status())
                         .isEqualTo(200);
             }
-            assertThat(queue.figures().running()).isZero();
+            assertThat(queue.metrics().value("coffer.admission.running")).isZero();
         }
     }
 }

@@ -156,7 +156,7 @@ final class DocumentMemoryTest {
         DocumentMemory memory = new DocumentMemory(1000);
         DocumentMemory.Share first = memory.share(Party.of(Identity.ANONYMOUS));
         first.take(DocumentMemory.UNCOUNTED_BYTES);
-        assertThat(memory.figures().used()).isZero();
+        assertThat(memory.metrics().value("coffer.request.memory.bytes")).isZero();
         first.take(700);
         first.take(50);
         DocumentMemory.Share second = memory.share(Party.of(Identity.ANONYMOUS));
@@ -166,10 +166,10 @@ final class DocumentMemoryTest {
                     .isInstanceOfSatisfying(
                             RequestException.class, e -> assertThat(e.error()).isEqualTo(RequestError.SLOW_DOWN));
         }
-        assertThat(memory.figures().used()).isEqualTo(750);
+        assertThat(memory.metrics().value("coffer.request.memory.bytes")).isEqualTo(750);
         second.close();
         first.close();
         first.close();
-        assertThat(memory.figures().used()).isZero();
+        assertThat(memory.metrics().value("coffer.request.memory.bytes")).isZero();
     }
 }

@@ -364,7 +364,7 @@ final class S3ServiceTest {
         leave.countDown();
         first.join();
         assertThat(run(service, signed(mine(), "GET", "/mine/k")).status()).isEqualTo(200);
-        assertThat(service.availablePermits()).isEqualTo(1);
+        assertThat(service.metrics().value("coffer.s3.requests.available")).isEqualTo(1);
     }
 
     /** Whose client takes its object slowly leaves its place to others. */
@@ -397,7 +397,7 @@ final class S3ServiceTest {
         await().until(() -> begun.getCount() == 1);
         Thread second = Thread.startVirtualThread(() -> run(service, signed(mine(), "GET", "/mine/k")));
         assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
-        assertThat(service.availablePermits()).isEqualTo(1);
+        assertThat(service.metrics().value("coffer.s3.requests.available")).isEqualTo(1);
         assertThat(service.isShortOfDownloads()).isTrue();
         assertError(run(service, signed(mine(), "GET", "/mine/k")), RequestError.SLOW_DOWN);
         assertThat(closed).as("what was read for the refused one is given back").hasValue(1);
@@ -423,13 +423,13 @@ final class S3ServiceTest {
         });
         Thread first = Thread.startVirtualThread(() -> run(service, form));
         assertThat(entered.await(10, TimeUnit.SECONDS)).isTrue();
-        assertThat(service.availablePermits()).isEqualTo(1);
+        assertThat(service.metrics().value("coffer.s3.requests.available")).isEqualTo(1);
         assertThat(run(service, signed(mine(), "GET", "/mine/k")).status()).isEqualTo(200);
         assertError(run(service, anonymous("POST", "/mine", "Content-Type", type)), RequestError.SLOW_DOWN);
         leave.countDown();
         first.join();
         assertThat(form.status()).isEqualTo(400);
-        assertThat(service.availablePermits()).isEqualTo(1);
+        assertThat(service.metrics().value("coffer.s3.requests.available")).isEqualTo(1);
     }
 
     @Test

@@ -72,7 +72,7 @@ final class TenantSharesTest {
             request.join();
         }
         assertThat(get(service, PipelineFixture.mine(), "/mine/k")).isEqualTo(200);
-        assertThat(service.availablePermits()).isEqualTo(places);
+        assertThat(service.metrics().value("coffer.s3.requests.available")).isEqualTo(places);
     }
 
     private static S3Response.Body body(Runnable work) {

@@ -336,11 +336,11 @@ final class DeliveryHostTest extends DeliveryFixture {
         put("b", "kept");
         has(get(ONE), 200, "0123456789");
         has(get("/b"), 200, "kept");
-        long both = other.cacheFigures().memoryBytes();
+        long both = other.metrics().value("coffer.cache.memory.bytes");
 
         try (AutoCloseable following = other.followPurges()) {
             call("POST buckets/media/delivery/purge {'prefix':'a/'}");
-            Awaitility.await().until(() -> other.cacheFigures().memoryBytes() == both / 2);
+            Awaitility.await().until(() -> other.metrics().value("coffer.cache.memory.bytes") == both / 2);
         }
     }
 

@@ -67,7 +67,7 @@ class DirectWritesTest {
         while (others.size() < Runtime.getRuntime().availableProcessors()) {
             others.add(server.connect().send("GET /other HTTP/1.1\r\nHost: x\r\n\r\n"));
         }
-        await().until(() -> server.server().counters().requestsInFlight() == others.size());
+        await().until(() -> server.server().counters().requests.get() == others.size());
     }
 
     private PooledBuffer piece(byte[] bytes, int from, int length) throws IOException {
@@ -129,8 +129,8 @@ class DirectWritesTest {
                 assertThat(Arrays.mismatch(client.read().body(), body)).isEqualTo(-1);
             }
         }
-        await().untilAsserted(() -> assertThat(server.server().counters().bytesSent())
-                .isBetween(6L * body.length, 6L * body.length + 2000));
+        await().untilAsserted(() ->
+                assertThat(server.server().counters().sent.sum()).isBetween(6L * body.length, 6L * body.length + 2000));
     }
 
     @Test

@@ -173,7 +173,7 @@ class HttpBodyTest {
                 assertThat(response.headers()).doesNotContainKey("connection");
                 client.send("x".repeat(5000));
             }
-            assertThat(server.server().counters().connectionsAccepted()).isEqualTo(1);
+            assertThat(server.server().counters().accepted.sum()).isEqualTo(1);
         }
     }
 
@@ -231,7 +231,7 @@ class HttpBodyTest {
             client.send(put(1 << 20, ""));
             assertThat(client.read().status()).isEqualTo(403);
             assertThat(client.atEnd()).isTrue();
-            await().until(() -> server.server().counters().openConnections() == 0);
+            await().until(() -> server.server().counters().connections.get() == 0);
         }
     }
 
@@ -364,10 +364,10 @@ class HttpBodyTest {
                 }
             });
             await().until(() -> server.server().waitingBodyBytes() >= 1 << 20);
-            long received = server.server().counters().bytesReceived();
+            long received = server.server().counters().received.sum();
             assertThat(server.server().waitingBodyBytes()).isLessThanOrEqualTo((1 << 20) + 256 * 1024);
             assertThat(sender.join(Duration.ofMillis(100))).isFalse();
-            assertThat(server.server().counters().bytesReceived()).isEqualTo(received);
+            assertThat(server.server().counters().received.sum()).isEqualTo(received);
             mayRead.countDown();
             assertThat(client.read().status()).isEqualTo(200);
             sender.join();
@@ -397,7 +397,7 @@ class HttpBodyTest {
                 clients.add(client);
                 client.send(put(total, ""));
             }
-            await().until(() -> server.server().counters().requestsInFlight() == 20);
+            await().until(() -> server.server().counters().requests.get() == 20);
             for (RawClient client : clients) {
                 senders.add(Thread.startVirtualThread(() -> {
                     try {

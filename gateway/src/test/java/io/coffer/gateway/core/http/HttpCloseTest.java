@@ -79,7 +79,7 @@ class HttpCloseTest {
                 assertLingers(second);
                 // While it lingers, it takes nobody's place.
                 first.close();
-                await().until(() -> server.server().counters().openConnections() <= 1);
+                await().until(() -> server.server().counters().connections.get() <= 1);
                 try (RawClient third = server.connect()) {
                     assertThat(third.get("/").status()).isEqualTo(200);
                 }
@@ -171,7 +171,7 @@ class HttpCloseTest {
                             RunningServer.of(HttpLimits.DEFAULT, java.util.Optional.empty(), handler, transport);
                     RawClient client = server.connect()) {
                 client.send(GET).endOutput();
-                await().until(() -> server.server().counters().bytesReceived() == GET.length());
+                await().until(() -> server.server().counters().received.sum() == GET.length());
                 mayAnswer.countDown();
                 assertThat(client.read().body()).hasSize(large.capacity());
                 assertThat(client.atEnd()).isTrue();
@@ -189,7 +189,7 @@ class HttpCloseTest {
         try (RunningServer server = RunningServer.of(handler);
                 RawClient client = server.connect()) {
             client.send(GET + GET).endOutput();
-            await().until(() -> server.server().counters().bytesReceived() == 2L * GET.length());
+            await().until(() -> server.server().counters().received.sum() == 2L * GET.length());
             mayAnswer.countDown();
             client.read();
             assertThat(client.read().header("connection")).isEqualTo("close");
@@ -225,9 +225,9 @@ class HttpCloseTest {
         try (RunningServer server = RunningServer.of(handler);
                 RawClient client = server.connect()) {
             client.send(start);
-            await().until(() -> server.server().counters().bytesReceived() == start.length());
+            await().until(() -> server.server().counters().received.sum() == start.length());
             client.send(rest);
-            await().until(() -> server.server().counters().bytesReceived() == start.length() + rest.length());
+            await().until(() -> server.server().counters().received.sum() == start.length() + rest.length());
             mayRead.countDown();
             RawClient.Response response = client.read();
             assertThat(response.status()).isEqualTo(400);

@@ -118,7 +118,7 @@ class HttpRefusalTest {
             assertThat(response.header("connection")).isEqualTo("close");
             assertThat(client.atEnd()).isTrue();
             assertThat(handled).hasValue(0);
-            assertThat(server.server().counters().faults()).isEqualTo(1);
+            assertThat(server.server().counters().faults.sum()).isEqualTo(1);
         }
     }
 
@@ -194,7 +194,7 @@ class HttpRefusalTest {
             assertThat(response.status()).isEqualTo(400);
             assertThat(response.text()).startsWith(HttpFault.TIMEOUT.message());
             assertThat(client.atEnd()).isTrue();
-            assertThat(server.server().counters().timeouts()).isEqualTo(1);
+            assertThat(server.server().counters().timeouts.sum()).isEqualTo(1);
         }
     }
 
@@ -231,7 +231,7 @@ class HttpRefusalTest {
                 assertThat(refusal.header("connection")).isEqualTo("close");
                 assertThat(third.atEnd()).isTrue();
             }
-            assertThat(server.server().counters().connectionsRefused()).isEqualTo(1);
+            assertThat(server.server().counters().refused.sum()).isEqualTo(1);
             assertThat(first.send("x").read().status()).isEqualTo(200);
             assertThat(first.get("/").status()).isEqualTo(200);
         }
@@ -251,7 +251,7 @@ class HttpRefusalTest {
                 RawClient idle = server.connect().send(NEXT)) {
             HttpCounters counters = server.server().counters();
             assertThat(idle.read().status()).isEqualTo(200);
-            await().until(() -> counters.bytesSent() > text.length() && counters.requestsInFlight() == 0);
+            await().until(() -> counters.sent.sum() > text.length() && counters.requests.get() == 0);
             assertThat(idle.get("/").status()).isEqualTo(200);
             try (RawClient silent = server.connect()) {
                 assertThat(silent.atEnd())
@@ -277,7 +277,7 @@ class HttpRefusalTest {
             RunningServer.occupy(server.server(), busy);
             for (RawClient client : List.of(longest, recent)) {
                 assertThat(client.get("/").status()).isEqualTo(200);
-                await().until(() -> server.server().counters().requestsInFlight() == 1);
+                await().until(() -> server.server().counters().requests.get() == 1);
             }
             try (RawClient further = server.connect()) {
                 assertThat(further.get("/").status()).isEqualTo(200);

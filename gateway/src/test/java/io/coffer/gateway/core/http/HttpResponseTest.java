@@ -333,7 +333,7 @@ class HttpResponseTest {
             await().during(Duration.ofSeconds(1)).until(() -> !failure.isDone());
             isShort.set(true);
             assertThat(failure.get(10, TimeUnit.SECONDS)).hasMessage("the client is gone");
-            assertThat(server.server().counters().timeouts()).isEqualTo(1);
+            assertThat(server.server().counters().timeouts.sum()).isEqualTo(1);
         }
     }
 

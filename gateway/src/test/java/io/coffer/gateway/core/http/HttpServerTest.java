@@ -63,8 +63,8 @@ class HttpServerTest {
             for (int i = 0; i < 20; i++) {
                 assertThat(client.get("/" + i).text()).isEqualTo("GET /" + i + " ");
             }
-            assertThat(server.server().counters().connectionsAccepted()).isEqualTo(1);
-            assertThat(server.server().counters().requestsStarted()).isEqualTo(20);
+            assertThat(server.server().counters().accepted.sum()).isEqualTo(1);
+            assertThat(server.server().counters().started.sum()).isEqualTo(20);
         }
     }
 
@@ -252,9 +252,9 @@ class HttpServerTest {
                 RawClient client = server.connect()) {
             String request = "PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n\r\nhello";
             client.send(request).read();
-            assertThat(server.server().counters().bytesReceived()).isEqualTo(request.length());
-            assertThat(server.server().counters().bytesSent()).isGreaterThan(100);
-            assertThat(server.server().counters().openConnections()).isEqualTo(1);
+            assertThat(server.server().counters().received.sum()).isEqualTo(request.length());
+            assertThat(server.server().counters().sent.sum()).isGreaterThan(100);
+            assertThat(server.server().counters().connections.get()).isEqualTo(1);
         }
     }
 

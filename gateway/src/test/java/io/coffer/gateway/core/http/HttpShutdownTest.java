@@ -30,7 +30,7 @@ class HttpShutdownTest {
                 RawClient busy = server.connect()) {
             assertThat(idle.get("/").text()).isEqualTo("done");
             busy.send("GET /slow HTTP/1.1\r\nHost: x\r\n\r\n");
-            await().until(() -> server.server().counters().requestsInFlight() == 1);
+            await().until(() -> server.server().counters().requests.get() == 1);
 
             CompletableFuture<Boolean> closed =
                     CompletableFuture.supplyAsync(() -> server.server().close(Duration.ofSeconds(10)));
@@ -78,7 +78,7 @@ class HttpShutdownTest {
         try (RunningServer server = RunningServer.of(handler);
                 RawClient client = server.connect()) {
             client.send("PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n\r\n");
-            await().until(() -> server.server().counters().requestsInFlight() == 1);
+            await().until(() -> server.server().counters().requests.get() == 1);
             assertThat(server.server().close(Duration.ofMillis(100))).isFalse();
             assertThat(failure.get(5, TimeUnit.SECONDS)).isInstanceOf(RequestBodyException.class);
         }

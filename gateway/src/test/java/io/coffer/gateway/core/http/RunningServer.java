@@ -99,11 +99,11 @@ final class RunningServer implements AutoCloseable {
 
     /** Begins a request whose one byte of body is still to come, so that the connection is not idle. */
     static void occupy(HttpServer server, RawClient... clients) throws IOException {
-        await().until(() -> server.counters().requestsInFlight() == 0);
+        await().until(() -> server.counters().requests.get() == 0);
         for (RawClient client : clients) {
             client.send("PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\n\r\n");
         }
-        await().until(() -> server.counters().requestsInFlight() == clients.length);
+        await().until(() -> server.counters().requests.get() == clients.length);
     }
 
     @Override
@@ -111,8 +111,8 @@ final class RunningServer implements AutoCloseable {
         server.close(Duration.ofSeconds(5));
         assertThat(server.activeBuffers()).as("buffers that were not released").isZero();
         assertThat(server.waitingBodyBytes()).isZero();
-        assertThat(server.counters().openConnections()).isZero();
-        assertThat(server.counters().requestsInFlight()).isZero();
+        assertThat(server.counters().connections.get()).isZero();
+        assertThat(server.counters().requests.get()).isZero();
         assertThat(LEAKS).isEmpty();
     }
 }

@@ -210,7 +210,7 @@ class AccessLogsTest {
         store.metadata.intercept(Interceptor.unavailable().when(call -> call.isCommand()));
         tick();
         tick();
-        assertThat(logs().ledger().memoryBytes()).isZero();
+        assertThat(logs().metrics().value("coffer.access.log.memory.bytes")).isZero();
         owner.ok("GET", "/data?location", "");
         logs().leave();
         store.metadata.intercept(Interceptor.NONE);
@@ -219,7 +219,7 @@ class AccessLogsTest {
         deliver();
         assertThat(fields(7)).containsExactly("REST.GET.ACL", "REST.GET.LOCATION");
         assertThat(disk.list("access-logs")).isEmpty();
-        assertThat(logs().ledger().diskBytes()).isZero();
+        assertThat(logs().metrics().value("coffer.access.log.disk.bytes")).isZero();
     }
 
     @Test
@@ -297,7 +297,8 @@ class AccessLogsTest {
         owner.ok("GET", "/data?acl", "");
         deliver();
         assertThat(fields(7)).containsExactly("REST.GET.ACL");
-        assertThat(logs().ledger().dropped(LogLedger.Loss.UNREADABLE)).isEqualTo(3);
+        assertThat(logs().metrics().value("coffer.access.log.dropped", "reason", "unreadable"))
+                .isEqualTo(3);
     }
 
     @Test
@@ -318,7 +319,8 @@ class AccessLogsTest {
             backlog.cut();
             backlog.spill();
         }
-        assertThat(ledger.dropped(LogLedger.Loss.FULL)).isEqualTo(2);
+        assertThat(ledger.metrics().value("coffer.access.log.dropped", "reason", "full"))
+                .isEqualTo(2);
         assertThat(ledger.diskBytes()).isEqualTo(8192);
     }
 
@@ -357,7 +359,8 @@ class AccessLogsTest {
         owner.ok("HEAD", "/data", "");
         deliver();
         assertThat(other.ok("GET", "/logs", "").text()).doesNotContain("<Key>");
-        assertThat(logs().ledger().dropped(LogLedger.Loss.REFUSED)).isEqualTo(1);
+        assertThat(logs().metrics().value("coffer.access.log.dropped", "reason", "refused"))
+                .isEqualTo(1);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.ManualTime;
 import java.time.Duration;
 import java.util.Random;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** When other copies are asked, and whom not to ask. */
 class HedgingTest {
-    private final Hedging hedging = new Hedging();
+    private final Hedging hedging = new Hedging(new MetricSet());
     private final Random random = new Random(4);
 
     private void reads(int count, long meanMicros) {

@@ -126,12 +126,12 @@ class MetadataServiceTest {
                 .times(3));
         assertThatThrownBy(() -> service.submit(new ClusterCommand.RaiseClusterVersion(2)))
                 .isInstanceOf(RefusedException.class);
-        assertThat(service.repeats())
+        assertThat(service.metrics().value("coffer.metadata.calls.repeated"))
                 .as("of the system group, whose refusal is for the operator")
                 .isZero();
 
         service.submit(new GroupId(1), new RaiseGroupVersion(2));
-        assertThat(service.repeats()).isEqualTo(2);
+        assertThat(service.metrics().value("coffer.metadata.calls.repeated")).isEqualTo(2);
     }
 
     @Test

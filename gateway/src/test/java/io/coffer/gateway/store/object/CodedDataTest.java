@@ -219,7 +219,7 @@ class CodedDataTest extends ObjectDataFixture {
         fail(Fault.READ_HANGS, 0, 2);
 
         assertReads(slices, bytes);
-        assertThat(reader.rebuiltBytes()).isGreaterThanOrEqualTo(4L * CELL);
+        assertThat(places.metrics().value("coffer.reads.rebuilt.bytes")).isGreaterThanOrEqualTo(4L * CELL);
     }
 
     @Test

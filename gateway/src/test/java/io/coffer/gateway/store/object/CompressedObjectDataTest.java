@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,7 +62,7 @@ class CompressedObjectDataTest extends CompressionFixture {
             assertThat(stored(slices)).isLessThan(length * 6 / 10);
             assertReads(slices, bytes);
         }
-        assertThat(compressor.figures().plainBytes()).isEqualTo(2L * length);
+        assertThat(counted("plain")).isEqualTo(2L * length);
     }
 
     @Test
@@ -71,7 +72,9 @@ class CompressedObjectDataTest extends CompressionFixture {
 
         assertThat(slices).singleElement().matches(slice -> !slice.isCompressed());
         assertThat(stored(slices)).isEqualTo(bytes.length);
-        assertThat(compressor.figures()).isEqualTo(new Compressor.Figures(0, 0, bytes.length, 0, 0));
+        assertThat(Stream.of("plain", "stored", "incompressible", "untried", "memory")
+                        .map(this::counted))
+                .containsExactly(0L, 0L, (long) bytes.length, 0L, 0L);
         assertReads(slices, bytes);
     }
 
@@ -164,7 +167,7 @@ class CompressedObjectDataTest extends CompressionFixture {
         compressor = new Compressor(MIB);
         List<ExtentSlice> plain = write(bytes, false);
         assertThat(plain).noneMatch(ExtentSlice::isCompressed);
-        assertThat(compressor.figures().untriedBytes()).isEqualTo(bytes.length);
+        assertThat(counted("untried")).isEqualTo(bytes.length);
         assertReads(plain, bytes);
     }
 

@@ -61,7 +61,7 @@ abstract class CompressionFixture extends ObjectDataFixture {
     @AfterEach
     @Override
     void everyBufferIsGivenBack() {
-        assertThat(compressor.figures().heldBytes()).isZero();
+        assertThat(counted("memory")).isZero();
         Awaitility.await().pollDelay(Duration.ZERO).untilAsserted(() -> {
             buffers.requireNoneInUse();
             pool.requireNoneInUse();
@@ -112,5 +112,9 @@ abstract class CompressionFixture extends ObjectDataFixture {
         assertThat(Arrays.mismatch(read, 0, read.length, whole, offset, offset + length))
                 .as("first difference in %d+%d of %d", offset, length, whole.length)
                 .isEqualTo(-1);
+    }
+
+    long counted(String kind) {
+        return compressor.metrics().value("coffer.compression." + kind + ".bytes");
     }
 }

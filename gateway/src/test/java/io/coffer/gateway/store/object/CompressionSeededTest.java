@@ -76,8 +76,8 @@ class CompressionSeededTest extends CompressionFixture {
             codeStandIns();
             check(any());
         }
-        assertThat(compressor.figures().storedBytes()).isPositive();
-        assertThat(compressor.figures().incompressibleBytes()).isPositive();
+        assertThat(counted("stored")).isPositive();
+        assertThat(counted("incompressible")).isPositive();
         assertThat(coded).isPositive();
     }
 

@@ -328,6 +328,7 @@ class ReadAheadTest extends ObjectDataFixture {
         }
 
         assertDownloads(0, new Client());
-        assertThat(store.bytesRead.sum()).isBetween(16L * PIECE, (16 + downloads.hedges()) * PIECE);
+        assertThat(store.bytesRead.sum())
+                .isBetween(16L * PIECE, (16 + places.metrics().value("coffer.reads.hedged")) * PIECE);
     }
 }

@@ -3,6 +3,8 @@ package io.coffer.gateway.feature.delivery.cache;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.io.CountedBytes;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestError;
@@ -18,28 +20,27 @@ import org.jspecify.annotations.Nullable;
  * Stands in front of the stored objects. Which version is current is remembered for a second, and the bytes of versions for as long as
  * there is room. The bytes of encrypted objects are never written to disk. Thread-safe.
  */
-public final class ObjectCache implements ObjectSource, AutoCloseable {
+public final class ObjectCache implements ObjectSource, AutoCloseable, Measured {
     /** About what a remembered name takes of the heap without its characters. */
     private static final int NAME_BYTES = 150;
 
+    private final MetricSet metrics = new MetricSet();
     private final ObjectSource origin;
     private final CacheSettings settings;
     private final Recent<Name, @Nullable FoundObject> current;
     private final MemoryBlocks memory;
     private final @Nullable DiskBlocks disk;
     private final Recent<BlockId, Boolean> loads;
-    private final LongAdder memoryHits = new LongAdder();
-    private final LongAdder diskHits = new LongAdder();
-    private final LongAdder misses = new LongAdder();
+    private final LongAdder memoryHits =
+            metrics.counter("coffer.cache.memory.hits", "Blocks that delivery hosts and websites served from memory");
+    private final LongAdder diskHits =
+            metrics.counter("coffer.cache.disk.hits", "Blocks that the cache read from its disk");
+    private final LongAdder misses = metrics.counter("coffer.cache.misses", "Blocks that the cache did not have");
 
     /** The number of the last purge that the memory has followed. Used by the thread that applies purges. */
     private long purged;
 
     private record Name(BucketId bucket, String key) {}
-
-    /** What the cache has done since the start, counted in blocks, and what it holds now. */
-    public record Figures(
-            long memoryHits, long diskHits, long misses, long diskFailures, long memoryBytes, long diskBytes) {}
 
     public ObjectCache(ObjectSource origin, CacheSettings settings, InstantSource clock, Ticker ticker) {
         this.origin = origin;
@@ -49,6 +50,13 @@ public final class ObjectCache implements ObjectSource, AutoCloseable {
         this.loads = new Recent<>(clock);
         this.memory = new MemoryBlocks(settings.memoryBytes());
         this.disk = settings.disk() == null ? null : new DiskBlocks(settings.disk(), settings.diskBytes(), ticker);
+        metrics.gauge("coffer.cache.memory.bytes", "Bytes that the cache holds in memory", memory::bytes);
+        metrics.gauge(
+                "coffer.cache.disk.bytes", "Bytes that the cache holds on disk", () -> disk == null ? 0 : disk.bytes());
+        metrics.counter(
+                "coffer.cache.disk.failures",
+                "Times that the cache's disk failed, hung or gave a damaged block",
+                () -> disk == null ? 0 : disk.failures());
     }
 
     private static int heapBytes(@Nullable FoundObject found) {
@@ -156,14 +164,9 @@ public final class ObjectCache implements ObjectSource, AutoCloseable {
         }
     }
 
-    public Figures figures() {
-        return new Figures(
-                memoryHits.sum(),
-                diskHits.sum(),
-                misses.sum(),
-                disk == null ? 0 : disk.failures(),
-                memory.bytes(),
-                disk == null ? 0 : disk.bytes());
+    @Override
+    public MetricSet metrics() {
+        return metrics;
     }
 
     @Override

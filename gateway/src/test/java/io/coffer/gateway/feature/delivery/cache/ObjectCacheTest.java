@@ -85,7 +85,7 @@ final class ObjectCacheTest {
             cache.close();
             Awaitility.await()
                     .pollDelay(Duration.ZERO)
-                    .until(() -> cache.figures().memoryBytes() == 0);
+                    .until(() -> cache.metrics().value("coffer.cache.memory.bytes") == 0);
         }
     }
 
@@ -105,10 +105,10 @@ final class ObjectCacheTest {
                     object,
                     offset,
                     1 + random.nextInt((int) object.version().size() - offset));
-            assertThat(cache.figures().memoryBytes()).isLessThanOrEqualTo(2 * MIB);
-            assertThat(cache.figures().diskBytes()).isLessThanOrEqualTo(24 * MIB);
+            assertThat(cache.metrics().value("coffer.cache.memory.bytes")).isLessThanOrEqualTo(2 * MIB);
+            assertThat(cache.metrics().value("coffer.cache.disk.bytes")).isLessThanOrEqualTo(24 * MIB);
         }
-        assertThat(cache.figures().diskHits()).isPositive();
+        assertThat(cache.metrics().value("coffer.cache.disk.hits")).isPositive();
     }
 
     @Test
@@ -146,7 +146,7 @@ final class ObjectCacheTest {
             slow.put(object, cache.open(BUCKET, object, 0, 4096));
         }
 
-        assertThat(cache.figures().memoryBytes()).isEqualTo(8 * 4096);
+        assertThat(cache.metrics().value("coffer.cache.memory.bytes")).isEqualTo(8 * 4096);
         for (var held : slow.entrySet()) {
             assertThat(sent(held.getValue(), 4096)).isEqualTo(bytesOf(held.getKey()));
         }
@@ -158,7 +158,7 @@ final class ObjectCacheTest {
 
         check(cache, store("k", 4097, null));
 
-        assertThat(cache.figures().memoryBytes()).isZero();
+        assertThat(cache.metrics().value("coffer.cache.memory.bytes")).isZero();
     }
 
     @Test
@@ -195,7 +195,7 @@ final class ObjectCacheTest {
         }
 
         assertThat(reads).hasValue(4);
-        assertThat(cache.figures().diskFailures()).isEqualTo(4);
+        assertThat(cache.metrics().value("coffer.cache.disk.failures")).isEqualTo(4);
     }
 
     @Test
@@ -205,7 +205,7 @@ final class ObjectCacheTest {
 
         check(cache, store("full", 5000, null));
         cache.purge(Purges.NONE);
-        assertThat(cache.figures().diskFailures()).isEqualTo(1);
+        assertThat(cache.metrics().value("coffer.cache.disk.failures")).isEqualTo(1);
         assertThat(sound.list("blocks")).isEmpty();
 
         disk.clear();
@@ -233,7 +233,7 @@ final class ObjectCacheTest {
         }
         cache.purge(purges);
         assertThat(sound.list("blocks")).as("after more purges than are kept").isEmpty();
-        assertThat(cache.figures().memoryBytes()).isZero();
+        assertThat(cache.metrics().value("coffer.cache.memory.bytes")).isZero();
     }
 
     private void fillDisk(FoundObject... objects) throws Exception {

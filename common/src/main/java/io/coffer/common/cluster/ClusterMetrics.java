@@ -1,0 +1,68 @@
+package io.coffer.common.cluster;
+
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metric.MetricSet;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+
+/** The gauges that are derived from the cluster map. Each method fills the set of one scrape. */
+public final class ClusterMetrics {
+    private ClusterMetrics() {}
+
+    public static void revision(ClusterMap map, MetricSet now) {
+        now.gauge("coffer.map.revision", "The revision of the cluster map in this process", map::revision);
+    }
+
+    public static void health(ClusterMap map, MetricSet now) {
+        RepairStatus status = RepairStatus.of(map);
+        now.gauge("coffer.members.behind", "Volume members that lack chunks", status::membersBehind);
+        now.gauge(
+                "coffer.members.gone",
+                "Volume members on nodes or disks that are not expected back",
+                status::membersGone);
+
+        Map.of(
+                        "whole",
+                        status.healthy(),
+                        "degraded",
+                        status.degraded(),
+                        "at_risk",
+                        status.atRisk(),
+                        "unavailable",
+                        status.unavailable())
+                .forEach((state, count) -> now.labelled("state", state)
+                        .gauge(
+                                "coffer.volumes",
+                                "Volumes by state: whole (healthy), degraded, at_risk or unavailable",
+                                () -> count));
+        // Every role and state is listed, so that a count can fall to 0.
+        for (Node.Role role : Node.Role.values()) {
+            for (Node.State state : Node.State.values()) {
+                long count = map.nodes().values().stream()
+                        .filter(node -> node.role() == role && node.state() == state)
+                        .count();
+                now.labelled("role", lower(role), "state", lower(state))
+                        .gauge("coffer.nodes", "Nodes by role and state: up, down or lost", () -> count);
+            }
+        }
+    }
+
+    /** @param silence the time since each node's last heartbeat */
+    public static void heartbeats(ClusterMap map, Map<NodeId, Duration> silence, MetricSet now) {
+        silence.forEach((id, silent) -> {
+            Node node = map.nodes().get(id);
+            if (node != null) {
+                now.labelled("node", node.label(), "role", lower(node.role()))
+                        .gauge(
+                                "coffer.heartbeat.age.seconds",
+                                "Time since a node's last heartbeat; only on the leader of the system group",
+                                () -> Math.max(0, silent.toMillis()) / 1000.0);
+            }
+        });
+    }
+
+    private static String lower(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+}
