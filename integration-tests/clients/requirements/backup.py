@@ -11,7 +11,7 @@ SOSAPI = ".system-d26a9498-cb7c-4a87-a44a-8ae204f5ba6c"
 class Backup(Walk):
     profile = "backup"
 
-    @step("S-123")
+    @step()
     def locked_from_the_start(self):
         """A plain new bucket has versions and Object Lock, and a version in compliance mode outlasts overwriting and deleting."""
         self.bucket = self.new_bucket("vault")
@@ -26,7 +26,7 @@ class Backup(Walk):
         self.request("DELETE", f"/{self.bucket}?force_delete=true").expect("501 NotImplemented")
         same(self.read(self.bucket, "full", VersionId=version), b"backup")
 
-    @step("S-150")
+    @step()
     def what_backup_software_needs(self):
         """Veeam finds the capacity, a conditional write loses to what is there, and lifecycle rules may remove only noncurrent versions."""
         assert b"<Available>" in self.read(self.bucket, f"{SOSAPI}/capacity.xml")
@@ -40,7 +40,7 @@ class Backup(Walk):
         same(rule(Expiration={"ExpiredObjectDeleteMarker": True}), "200")
         assert rule(Expiration={"Days": 30}) != "200"
 
-    @step("S-111", "S-184")
+    @step()
     def nothing_public(self):
         """No policy makes a bucket public, no policy of the CDN or website serves it, and version 2 does not sign."""
         public = {"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject", "Resource": f"arn:aws:s3:::{self.bucket}/*"}
@@ -49,14 +49,14 @@ class Backup(Walk):
         assert self.admin("PUT", f"/v1/buckets/{self.bucket}/policy/public").status >= 400
         self.store.v2(self.key, "GET", self.endpoint + "/").expect("400")
 
-    @step("S-186", cluster=True)
+    @step(cluster=True)
     def https_only(self):
         """Plain HTTP is refused."""
         if not self.store.plain_endpoint:
             raise Elsewhere("a store with both listeners, and PLAIN")
         self.store.v4(self.key, self.region, "GET", self.store.plain_endpoint + "/").expect("403", "400")
 
-    @step("S-086")
+    @step()
     def write_only(self):
         """An account that the operator has made write-only cannot read what it wrote, and cannot lift that."""
         self.store.admin("PATCH", f"/v1/accounts/{self.account['accountId']}/profile", {"switches": {"s3.access-mode": "write-only"}}).expect("200")

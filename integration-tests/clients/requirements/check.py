@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""Walks through the providers' guides and Coffer's other features against a running store, and prints `S-0xx yes|partly|no why` for each row.
+"""Walks through the providers' guides and Coffer's other features against a running store, and prints `WALK.STEP yes|partly|no why` for each step.
 
     ENDPOINT=https://127.0.0.1:9000 ADMIN=https://127.0.0.1:9001 ACCESS=... SECRET=... check.py [WALK...]
 
 ACCESS and SECRET are an operator's key. Without a WALK it takes all: kontenum, nhn, qencode, hyperstore, backup and features.
-A line that begins with # is a row for which the store has to be set up differently. The exit code is 1 if any row is a no.
+A line that begins with # is a step for which the store has to be set up differently. The exit code is 1 if any step is a no.
 
     DOMAIN  one of s3.domains. It needs no entry in DNS.
     CA      the file with the certificate to trust

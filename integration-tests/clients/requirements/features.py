@@ -7,7 +7,7 @@ from walk import Elsewhere, Walk, etag, eventually, refused, same, step
 
 
 class Features(Walk):
-    @step("S-157")
+    @step()
     def tenant(self):
         """The operator makes a tenant, whose administrator then provisions groups, users and keys, and sees the usage of that tenant alone."""
         tenant, account, operator = self.name("tenant"), self.name("office"), self.store.admin
@@ -25,13 +25,13 @@ class Features(Walk):
         self.bucket = self.new_bucket("outside")
         same([found["bucket"] for found in self.store.admin("GET", "/v1/usage", key=head).json["items"]], [self.name("files")])
 
-    @step("S-038")
+    @step()
     def key_report(self):
         """A report names the keys that are unused, old or over-powerful."""
         report = self.admin("GET", "/v1/key-report").expect("200").json["items"]
         assert any(found["accessKey"] == self.key.access and found["findings"] for found in report), report
 
-    @step("S-160")
+    @step()
     def api_for_everything(self):
         """An OpenAPI document describes the routes for identities, profiles, delivery, protection, usage and the cluster."""
         paths = self.store.send("GET", self.store.admin_endpoint + "/v1/openapi.json").expect("200").json["paths"]
@@ -39,7 +39,7 @@ class Features(Walk):
             assert f"/v1/{path}" in paths, path
         return "There are no limits on rates and no reports."
 
-    @step("S-153", "S-046", "S-176")
+    @step()
     def protection_policies(self):
         """A bucket gets the protection policy that its creator names, and the plan of a policy computes its durability."""
         policy = self.store.admin("GET", "/v1/protection/policies").expect("200").json["items"][0]["name"]
@@ -49,7 +49,7 @@ class Features(Walk):
         plan = self.store.admin("GET", f"/v1/protection/policies/{policy.replace('+', '%2B')}/plan").expect("200").json
         assert 0 < plan["annualLoss"] < 1 and any("assumes" in note for note in plan["notes"]), plan
 
-    @step("S-155")
+    @step()
     def erasure_code(self):
         """A bucket can be kept with six chunks of data and two of parity."""
         if not self.store.admin("GET", "/v1/protection/policies/ec-6%2B2/plan").expect("200").json["satisfied"]:
@@ -59,7 +59,7 @@ class Features(Walk):
         self.s3.put_object(Bucket=bucket, Key="k", Body=content)
         same((self.read(bucket, "k") == content, self.request("HEAD", f"/{bucket}").headers["x-coffer-protection"]), (True, "ec-6+2"))
 
-    @step("S-101", "S-171")
+    @step()
     def compression(self):
         """A bucket stores text compressed, and sizes, ETags and ranges are those of the text."""
         bucket, text = self.new_bucket("compressed"), b"".join(b"line %d of a log\n" % number for number in range(50_000))
@@ -75,7 +75,7 @@ class Features(Walk):
         same(self.s3.head_object(Bucket=bucket, Key="log")["ContentLength"], len(text))
         assert self.read(bucket, "log") == text and self.read(bucket, "log", Range="bytes=500000-600000") == text[500_000:600_001]
 
-    @step("S-067")
+    @step()
     def access_log(self):
         """A request appears in the target bucket, in Amazon's line format, without any later request."""
         source, target = self.new_bucket("watched"), self.new_bucket("logs")

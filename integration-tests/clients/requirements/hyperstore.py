@@ -24,7 +24,7 @@ class HyperStore(Walk):
     def host(self):
         return f"s3-{self.region}.{self.store.domain}"
 
-    @step("S-092", "S-093", "S-094", "S-095", "S-133", "S-134")
+    @step()
     def common_headers(self):
         """Content-Length is required, Content-MD5 is checked, Expect is answered, and answers have the common headers with `Server: AmazonS3`."""
         self.bucket = self.new_bucket("overview")
@@ -36,7 +36,7 @@ class HyperStore(Walk):
         same([headers[name] for name in ("Content-Length", "Content-Type", "Connection", "ETag", "Server")], ["4", "text/html; charset=utf-8", "close", etag(b"text"), "AmazonS3"])
         assert email.utils.parsedate_to_datetime(headers["Date"]).tzname() == "UTC"
 
-    @step("S-015", "S-016", "S-063", "S-088", "S-091", "S-096", "S-109", "S-117")
+    @step()
     def permissions(self):
         """Grants on an object or a bucket decide who reads, copies and writes. Only a signed request makes a bucket, and only its owner reads its policy."""
         other_account, key = self.new_account("other")
@@ -59,7 +59,7 @@ class HyperStore(Walk):
         same(json.loads(other.get_bucket_policy(Bucket=theirs)["Policy"]), json.loads(document))
         refused("403", self.s3.get_bucket_policy, Bucket=theirs)
 
-    @step("S-060", "S-087", "S-090", "S-102", "S-103")
+    @step()
     def common_actions(self):
         """Objects are put, copied, listed up to 1,000 at a time, deleted together, and uploaded in parts."""
         bucket = self.new_bucket("actions")
@@ -67,7 +67,7 @@ class HyperStore(Walk):
         calls.multipart(self.s3, bucket)
         same(self.s3.list_objects(Bucket=bucket)["MaxKeys"], 1000)
 
-    @step("S-002", "S-003", "S-012", "S-013", "S-014", "S-099")
+    @step()
     def signatures(self):
         """A signature holds for 15 minutes and a link for a week at most, a form uploads, and a policy can demand signed bodies."""
         s3, target = self.client(config=Config(signature_version="s3v4")), {"Bucket": self.bucket, "Key": "form"}
@@ -81,7 +81,7 @@ class HyperStore(Walk):
         eventually(lambda: self.store.v4(self.key, self.region, "PUT", f"{self.endpoint}/{bucket}/k", body=b"x", signed_body=False).status, 403)
         self.request("PUT", f"/{bucket}/k", body=b"x").expect("200")
 
-    @step("S-147")
+    @step()
     def python_examples(self):
         """upload_file, upload_fileobj, download_file and download_fileobj move a file that is large enough for parts."""
         content, back = os.urandom(9 << 20), io.BytesIO()
@@ -93,7 +93,7 @@ class HyperStore(Walk):
             assert file.read() == back.getvalue() == content
         assert self.s3.head_object(Bucket=self.bucket, Key="by-name")["ETag"].endswith('-2"')
 
-    @step("S-011", "S-037", "S-151", "S-152")
+    @step()
     def tutorial(self):
         """A role gets AmazonS3FullAccess, and its temporary key sends the tutorial's REST requests, signed for s3 in the place of Amazon's API Gateway."""
         iam = self.client(service="iam")
@@ -115,7 +115,7 @@ class HyperStore(Walk):
         rest("DELETE", "/Readme.txt").expect("204")
         rest("DELETE").expect("204")
 
-    @step("S-059", "S-064", "S-097", "S-118")
+    @step()
     def versions_expiry_and_encryption(self):
         """Versioning keeps what is overwritten, a lifecycle rule tells when an object expires, and the store encrypts on request."""
         bucket = self.new_bucket("advanced")
@@ -126,7 +126,7 @@ class HyperStore(Walk):
         self.s3.put_object(Bucket=bucket, Key="k", Body=b"second")
         same((first["ServerSideEncryption"], self.read(bucket, "k", VersionId=first["VersionId"]), self.read(bucket, "k")), ("AES256", b"first", b"second"))
 
-    @step("S-098")
+    @step()
     def customer_keys(self):
         """An object that was encrypted with the customer's key is read only with that key."""
         if not self.store.secure:
@@ -136,7 +136,7 @@ class HyperStore(Walk):
         same(self.read(self.bucket, "own", **own), b"own")
         refused("400", self.s3.get_object, Bucket=self.bucket, Key="own")
 
-    @step("S-066", "S-173", cluster=True)
+    @step(cluster=True)
     def website(self):
         """A bucket is served as a website, with index and error documents, a redirect to a folder, and routing rules."""
         bucket = self.new_bucket("site")
@@ -153,7 +153,7 @@ class HyperStore(Walk):
         assert self.store.send("GET", base + "/old/page").expect("301").headers["Location"].endswith("/docs/page")
         same(self.store.send("GET", base + "/missing").expect("404").body, b"404.html")
 
-    @step("S-150")
+    @step()
     def command_line(self):
         """The aws command publishes a file with --acl public-read."""
         printed = self.aws("s3", "cp", self.file("logo", b"logo"), f"s3://{self.bucket}/logo", "--acl", "public-read")

@@ -12,7 +12,7 @@ class Kontenum(Walk):
     def host(self):
         return f"s3.{self.store.domain}"
 
-    @step("S-021", "S-025", "S-026", "S-031")
+    @step()
     def keys(self):
         """An account has two active keys at most, sees each secret once, and rotates by adding, deactivating, watching and deleting."""
         old, new = self.key, self.store.new_key("-", self.key)
@@ -29,20 +29,20 @@ class Kontenum(Walk):
         self.admin("POST", f"/v1/keys/{old.access}/enable").expect("409 LimitExceeded")
         self.admin("DELETE", f"/v1/keys/{old.access}").expect("200", "204")
 
-    @step("S-017")
+    @step()
     def printed_header(self):
         """The header KEY:SECRET that the guide prints is refused with an explanation, because it would give the secret away."""
         answer = self.store.send("GET", self.endpoint, {"Authorization": f"{self.key.access}:{self.key.secret}"}).expect("400")
         assert b"sign the request" in answer.body and self.key.secret.encode() not in answer.body, answer.body
 
-    @step("S-082", "S-019", "S-053", "S-087", "S-088", "S-102")
+    @step()
     def uploads(self):
         """boto3 puts, heads, copies, lists and deletes objects and uploads parts, and ETags are MD5 sums."""
         self.bucket = self.new_bucket("origin")
         calls.objects(self.s3, self.bucket)
         calls.multipart(self.s3, self.bucket)
 
-    @step("S-039", cluster=True)
+    @step(cluster=True)
     def both_protocols(self):
         """One process serves the same bucket over HTTP and HTTPS."""
         if not (self.store.secure and self.store.plain_endpoint):
@@ -50,7 +50,7 @@ class Kontenum(Walk):
         self.client(endpoint=self.store.at(self.host(), plain=True)).put_object(Bucket=self.bucket, Key="plain", Body=b"plain")
         same(self.s3.head_object(Bucket=self.bucket, Key="plain")["ETag"], etag(b"plain"))
 
-    @step("S-086", "S-185")
+    @step()
     def no_reading(self):
         """GetObject is refused, also by a presigned link, while HEAD works and the owner downloads through the admin interface."""
         self.s3.put_object(Bucket=self.bucket, Key="film.mp4", Body=b"film")
@@ -59,7 +59,7 @@ class Kontenum(Walk):
         same(self.s3.head_object(Bucket=self.bucket, Key="film.mp4")["ContentLength"], 4)
         same(self.admin("GET", f"/v1/buckets/{self.bucket}/object?key=film.mp4").expect("200").body, b"film")
 
-    @step("S-115", cluster=True)
+    @step(cluster=True)
     def origin(self):
         """A CDN pulls from the delivery host, by a link for a folder or openly, with cache headers, revalidation and purging."""
         self.s3.put_object(Bucket=self.bucket, Key="media/logo.png", Body=b"old", CacheControl="max-age=60")
@@ -73,7 +73,7 @@ class Kontenum(Walk):
         self.admin("POST", f"/v1/buckets/{self.bucket}/delivery/purge", {"prefix": "media/"}).expect("200", "204")
         eventually(lambda: self.store.send("GET", url).body, b"new")
 
-    @step("S-041", "S-042", cluster=True)
+    @step(cluster=True)
     def host_styles(self):
         """The bucket may be in the path or in the host name, and a name with dots works in the path."""
         virtual = self.client(config=Config(s3={"addressing_style": "virtual"}))
@@ -82,7 +82,7 @@ class Kontenum(Walk):
         same(self.request("HEAD", f"/{self.bucket}/hosted").headers["ETag"], etag(b"hosted"))
         same(outcome(self.s3.head_bucket, Bucket=self.new_bucket("with.dots")), "200")
 
-    @step("S-124")
+    @step()
     def errors(self):
         """Errors have Amazon's codes and form."""
         refused("404 NoSuchBucket", self.s3.list_objects_v2, Bucket=self.name("missing"))
@@ -97,19 +97,19 @@ class Kontenum(Walk):
         same(self.store.send("PUT", link, body=b"link").expect("200").headers["ETag"], etag(b"link"))
         return link
 
-    @step("S-001", "S-002", "S-008", cluster=True)
+    @step(cluster=True)
     def version_4(self):
         """Version 4 signs headers and links for any region, and the default region is us-east-1."""
         for region in ("us-east-1", "ap-southeast-3", "nowhere-1"):
             assert "X-Amz-Signature=" in self._signs_headers_and_links(self.client(region=region, config=Config(signature_version="s3v4")))
         same(self.s3.head_bucket(Bucket=self.bucket)["ResponseMetadata"]["HTTPHeaders"]["x-amz-bucket-region"], "us-east-1")
 
-    @step("S-004", "S-005", cluster=True)
+    @step(cluster=True)
     def version_2(self):
         """Version 2 signs headers and links."""
         assert "AWSAccessKeyId=" in self._signs_headers_and_links(self.client(config=Config(signature_version="s3")))
 
-    @step("S-007", "S-083", "S-084", "S-054", cluster=True)
+    @step(cluster=True)
     def subresources(self):
         """append, compose and force_delete=true work, and a signature of version 2 has to cover them."""
         bucket = self.new_bucket("extras")
@@ -126,13 +126,13 @@ class Kontenum(Walk):
         send("DELETE", f"/{bucket}", "force_delete=true")
         eventually(lambda: outcome(self.s3.head_bucket, Bucket=bucket), "404 404")
 
-    @step("S-178")
+    @step()
     def no_forms(self):
         """An upload from an HTML form is refused and stores nothing."""
         self.store.post_form(self.s3.generate_presigned_post(self.bucket, "form"), b"form").expect("501 NotImplemented")
         refused("404", self.s3.head_object, Bucket=self.bucket, Key="form")
 
-    @step("S-150")
+    @step()
     def command_line(self):
         """The aws command uploads, and is told why it cannot download."""
         assert "upload: " in (printed := self.aws("s3", "cp", self.file("clip", b"clip"), f"s3://{self.bucket}/clip")), printed

@@ -34,7 +34,7 @@ class Nhn(Walk):
         headers = {"Content-Type": "application/json", **self.token}
         return self.store.send(method, f"{self.store.admin_endpoint}/v2.0{path}", headers, document and json.dumps(document))
 
-    @step("S-035")
+    @step()
     def login(self):
         """A member of a project gets a token for a password, and finds the user's id in it."""
         self.project, self.token = self.account["accountId"], {}
@@ -44,7 +44,7 @@ class Nhn(Walk):
         access = self._keystone("POST", "/tokens", {"auth": login}).expect("200").json["access"]
         self.token, self.user = {"X-Auth-Token": access["token"]["id"]}, access["user"]["id"]
 
-    @step("S-032", "S-033", "S-034", "S-022", "S-030", "S-031")
+    @step()
     def credentials(self):
         """The token creates up to three credentials without an expiry, lists them with their secrets, and deletes them."""
         path = f"/users/{self.user}/credentials/OS-EC2"
@@ -63,7 +63,7 @@ class Nhn(Walk):
         self.key, self.s3 = kept, self.client(kept)
         same(outcome(self.s3.list_buckets), "200")
 
-    @step("S-009", "S-010", "S-044", "S-047", "S-049", cluster=True)
+    @step(cluster=True)
     def regions(self):
         """KR1, KR2, JP1 and US1 each have a host, at which new buckets get that region, and no other region signs."""
         for region in HOSTS:
@@ -73,7 +73,7 @@ class Nhn(Walk):
             s3.delete_bucket(Bucket=bucket)
         self.store.v4(self.key, "us-east-1", "GET", self.endpoint + "/").expect("400 AuthorizationHeaderMalformed")
 
-    @step("S-070", "S-071")
+    @step()
     def bucket_names(self):
         """Names of buckets follow Amazon's rules."""
         for name in ("z" + self.tag[:2], self.tag + ".a-b." + "c" * 50):
@@ -82,7 +82,7 @@ class Nhn(Walk):
         for name in ("ab", "a" * 64, "Capital", "under_score", "-first", "last.", "192.168.5.4", "xn--name"):
             self.request("PUT", "/" + name).expect("400 InvalidBucketName")
 
-    @step("S-004", "S-006", cluster=True)
+    @step(cluster=True)
     def printed_requests(self):
         """The requests that the guide prints, with Date and `AWS access:signature`, work when the date is one of HTTP's."""
         bucket, date = "/" + self.name("printed"), {"Date": email.utils.formatdate(time.time()).replace("-0000", "+0000")}
@@ -92,7 +92,7 @@ class Nhn(Walk):
         ]:
             self.store.v2(self.key, method, self.endpoint + path, date).expect(status)
 
-    @step("S-125", "S-126", "S-127", "S-128", "S-129", "S-130", "S-131", "S-132", "S-136", "S-146")
+    @step()
     def boto3_chapter(self):
         """The seven calls of the boto3 chapter get the statuses, headers and members of the guide's examples."""
         bucket, picture = self.name("container"), b"picture" * 1000
@@ -116,7 +116,7 @@ class Nhn(Walk):
         shaped(self.s3.delete_object(Bucket=bucket, Key="picture.jpg"), 204, EMPTY)
         shaped(self.s3.delete_bucket(Bucket=bucket), 204, EMPTY)
 
-    @step("S-052", "S-053", "S-055", "S-060", "S-061", "S-087", "S-088", "S-089", "S-090", *(f"S-{row}" for row in range(102, 109)))
+    @step()
     def table_of_calls(self):
         """The other calls of the guide's table work, and a bucket that was made the plain way takes an ACL."""
         bucket = self.new_bucket("calls")
@@ -128,7 +128,7 @@ class Nhn(Walk):
         calls.multipart(self.s3, bucket)
         same(self.read(bucket, "whole"), calls.PART + b"tail")
 
-    @step("S-145")
+    @step()
     def command_line(self):
         """After aws configure, mb, ls, cp, rm and rb print what the guide shows."""
         bucket = self.name("example")

@@ -27,7 +27,7 @@ class Qencode(Walk):
     def client(self, *where, config=Config(**ONLY_WHEN_REQUIRED), **options):
         return super().client(*where, config=config, **options)
 
-    @step("S-023", "S-024", "S-025", "S-028", "S-029")
+    @step()
     def keys(self):
         """Many keys are valid at once with full access, and each can be renamed, given a new secret under its id, and deleted."""
         self.bucket = self.new_bucket("my-bucket")
@@ -48,7 +48,7 @@ class Qencode(Walk):
         self.admin("DELETE", path).expect("200", "204")
         eventually(lambda: works(new), "403 InvalidAccessKeyId")
 
-    @step("S-043", "S-046", "S-047", "S-049", cluster=True)
+    @step(cluster=True)
     def regions(self):
         """us-west and eu-central each have a host, and a bucket gets the region of its host or the one that was chosen."""
         europe = self.client(self.key, self.store.at(self.host("eu-central")), "eu-central")
@@ -58,14 +58,14 @@ class Qencode(Walk):
         same(regions + [self.s3.get_bucket_location(Bucket=self.bucket)["LocationConstraint"]], ["eu-central", "eu-central", "us-west"])
         refused("400", self.s3.create_bucket, Bucket=self.name("nowhere"), CreateBucketConfiguration={"LocationConstraint": "us-south"})
 
-    @step("S-040", "S-186", cluster=True)
+    @step(cluster=True)
     def https_only(self):
         """Plain HTTP is refused, and not redirected."""
         if not self.store.plain_endpoint:
             raise Elsewhere("a store with both listeners, and PLAIN")
         self.store.v4(self.key, self.region, "GET", self.store.at(self.host(), plain=True) + "/").expect("403", "400")
 
-    @step("S-048", "S-112", "S-113", "S-114", cluster=True)
+    @step(cluster=True)
     def direct_links(self):
         """Direct links work at first for everybody, then only signed, then not at all, as the bucket's CDN policy says. They never write."""
         self.s3.put_object(Bucket=self.bucket, Key="folder/output.mp4", Body=FILM)
@@ -85,7 +85,7 @@ class Qencode(Walk):
         self.admin("PUT", f"/v1/buckets/{self.bucket}/policy/public").expect("200", "204")
         eventually(lambda: self.store.send("GET", link).body, FILM)
 
-    @step("S-072", "S-073", "S-074", "S-075")
+    @step()
     def bucket_names(self):
         """Names have 6 to 63 letters, digits and hyphens, are unique among all accounts whatever their case, and stay."""
         media = self.name("mediaBucket")
@@ -99,7 +99,7 @@ class Qencode(Walk):
         refused("409 BucketAlreadyExists", self.client(self.new_account("other")[1]).create_bucket, Bucket=media.lower())
         self.request("MOVE", f"/{media}", {"Destination": self.name("renamed")}).expect("405")
 
-    @step("S-077", "S-078", "S-079", "S-080", "S-081", "S-187")
+    @step()
     def file_names(self):
         """Keys have up to 1,024 bytes of UTF-8 without control characters, backslashes or stray slashes, and cannot be renamed."""
         for key in ("Kitten Videos", "users/beatrice/kitten.jpg", "自由.txt", "自" * 341 + "a"):
@@ -110,7 +110,7 @@ class Qencode(Walk):
         rename = {"x-amz-rename-source": f"/{self.bucket}/Kitten%20Videos"}
         self.request("PUT", f"/{self.bucket}/renamed?renameObject", rename).expect("501 NotImplemented")
 
-    @step("S-055", "S-110", "S-111", "S-181")
+    @step()
     def acls(self):
         """Buckets are private and cannot be made public, and an object's ACL is that of its bucket."""
         target = {"Bucket": self.bucket, "Key": "Kitten Videos"}
@@ -122,7 +122,7 @@ class Qencode(Walk):
         for call, arguments in ((self.s3.create_bucket, {"Bucket": self.name("public")}), (self.s3.put_object_acl, target), (self.s3.put_object, target)):
             assert outcome(call, **arguments, ACL="public-read")[:3] in ("400", "403"), call.__name__
 
-    @step("S-184")
+    @step()
     def version_4_only(self):
         """Signatures of version 2 are refused, in headers and in links."""
         self.store.v2(self.key, "GET", self.endpoint + "/").expect("400")
@@ -130,7 +130,7 @@ class Qencode(Walk):
             signer = self.client(config=Config(signature_version=version, **ONLY_WHEN_REQUIRED))
             self.store.send("GET", signer.generate_presigned_url("get_object", {"Bucket": self.bucket, "Key": "Kitten Videos"})).expect(status)
 
-    @step("S-050", "S-051", "S-052", "S-053", "S-058", "S-060", "S-061", "S-062", "S-085", "S-088", "S-090", *(f"S-{row}" for row in range(102, 109)))
+    @step()
     def buckets_objects_and_parts(self):
         """The listed calls for buckets, objects and multipart uploads work."""
         bucket = self.new_bucket("listed")
@@ -142,7 +142,7 @@ class Qencode(Walk):
         same(self.read(self.bucket, "whole"), calls.PART + b"tail")
         same([found["VersionId"] for found in self.s3.list_object_versions(Bucket=self.bucket, Prefix="whole")["Versions"]], ["null"])
 
-    @step("S-056", "S-057")
+    @step()
     def cors_and_encryption(self):
         """CORS rules and default encryption are set, read and deleted."""
         bucket, rules = {"Bucket": self.bucket}, [{"AllowedMethods": ["GET"], "AllowedOrigins": ["https://player.test"]}]
@@ -156,7 +156,7 @@ class Qencode(Walk):
         eventually(lambda: self.s3.put_object(**bucket, Key="secret", Body=b"s").get("ServerSideEncryption"), "AES256")
         same(outcome(self.s3.delete_bucket_encryption, **bucket), "204")
 
-    @step("S-119", "S-120", "S-121", "S-122")
+    @step()
     def locks(self):
         """The guide has no PutBucketVersioning, so PutObjectLockConfiguration switches versioning on. Retentions and holds then keep a version."""
         bucket = {"Bucket": self.new_bucket("locked")}
@@ -175,7 +175,7 @@ class Qencode(Walk):
         self.s3.put_object_legal_hold(**version, LegalHold={"Status": "OFF"})
         self.s3.delete_object(**version, BypassGovernanceRetention=True)
 
-    @step("S-178", "S-179", "S-180", "S-182")
+    @step()
     def not_supported(self):
         """Tags, logging, websites, lifecycle rules and forms are answered with 501, reading them says that none is set, and there are no roles."""
         s3, bucket, no = self.s3, {"Bucket": self.bucket}, "501 NotImplemented"
@@ -193,7 +193,7 @@ class Qencode(Walk):
         found = outcome(self.client(service="iam").create_role, RoleName="r", AssumeRolePolicyDocument=trust % self.account["accountId"])
         assert found[:3] in ("403", "501"), found
 
-    @step("S-135", "S-183")
+    @step()
     def checksum_headers(self):
         """The six checksum headers are refused with 400, and so is an upload by an SDK that is not told to leave them out."""
         digests = {"crc32": bytes(4), "crc32c": bytes(4), "sha1": hashlib.sha1().digest(), "sha256": hashlib.sha256().digest()}
@@ -205,7 +205,7 @@ class Qencode(Walk):
             refused("400", self.client(config=None).put_object, Bucket=self.bucket, Key="empty", Body=b"x")
         refused("404", self.s3.head_object, Bucket=self.bucket, Key="empty")
 
-    @step("S-150")
+    @step()
     def command_line(self):
         """The aws command uploads once it is told to leave checksums out."""
         variables = {"AWS_REQUEST_CHECKSUM_CALCULATION": "when_required", "AWS_RESPONSE_CHECKSUM_VALIDATION": "when_required"}

@@ -1,4 +1,4 @@
-"""A walk is a list of steps that one customer takes in order. Each step shows some rows of the requirements, and its docstring says what it shows."""
+"""A walk is a list of steps that one customer takes in order. The docstring of each step states the behaviour that it checks."""
 
 import hashlib
 import time
@@ -15,11 +15,11 @@ class Elsewhere(Exception):
     """The store is not set up for this step. The message says what it needs."""
 
 
-def step(*rows, cluster=False):
+def step(*, cluster=False):
     """Marks a method as a step. With cluster=True it needs switches that only the configuration of the whole store can set."""
 
     def mark(method):
-        method.rows, method.cluster = rows, cluster
+        method.cluster = cluster
         return method
 
     return mark
@@ -118,15 +118,14 @@ class Walk:
         return f"{self.store.work}/{name}"
 
     def run(self):
-        """Takes the steps, prints a line for each row, and returns whether none was a no."""
+        """Takes the steps, prints a line for each, and returns whether none was a no."""
         passed = True
         try:
-            for method in [method for method in vars(type(self)).values() if hasattr(method, "rows")]:
+            for method in [method for method in vars(type(self)).values() if hasattr(method, "cluster")]:
                 verdict, why = self._take(method)
                 passed &= verdict != "no"
-                for row in method.rows:
-                    line = f"{row} {verdict} {why}" if verdict else f"# {row} {why}"
-                    print(" ".join(line.split()), flush=True)
+                line = f"{method.__qualname__} {verdict} {why}" if verdict else f"# {method.__qualname__} {why}"
+                print(" ".join(line.split()), flush=True)
         finally:
             self._clean_up()
         return passed

@@ -132,9 +132,9 @@ final class GuideStore implements AutoCloseable {
     }
 
     /**
-     * Takes walks of {@code integration-tests/clients/requirements}, in which no row may be a no.
+     * Takes walks of {@code integration-tests/clients/requirements}, in which no step may be a no.
      *
-     * @return the rows that are not a yes either
+     * @return the steps that are not a yes either
      */
     List<String> walk(String... walks) throws IOException, InterruptedException {
         assumeTrue(
@@ -156,8 +156,9 @@ final class GuideStore implements AutoCloseable {
         store.put("CA", certificate.toString());
         int code = run(command, store);
         List<String> lines = Files.readAllLines(output());
-        List<String> others =
-                lines.stream().filter(line -> !line.matches("S-\\d+ yes .*")).toList();
+        List<String> others = lines.stream()
+                .filter(line -> !line.matches("\\w+\\.\\w+ yes .*"))
+                .toList();
         assertThat(code).as("%s", String.join("\n", others)).isZero();
         assertThat(lines).hasSizeGreaterThan(others.size());
         return others;

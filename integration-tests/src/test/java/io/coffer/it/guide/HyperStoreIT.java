@@ -33,8 +33,8 @@ class HyperStoreIT {
     void boto3AndTheAwsCommandWalkThroughTheOverviewAndTheFeatures() throws Exception {
         assertThat(store.walk("hyperstore", "features"))
                 .satisfiesExactly(
-                        line -> assertThat(line).startsWith("S-160 partly "),
-                        line -> assertThat(line).isEqualTo("# S-155 needs eight disks"));
+                        line -> assertThat(line).startsWith("Features.api_for_everything partly "),
+                        line -> assertThat(line).isEqualTo("# Features.erasure_code needs eight disks"));
     }
 
     @Test
