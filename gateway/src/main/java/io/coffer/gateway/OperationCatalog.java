@@ -75,11 +75,10 @@ import java.util.stream.Stream;
 
 /** Every operation of Amazon's S3: those that are offered, with how completely, and those that aren't, with the reason. */
 public final class OperationCatalog {
-    private static final String WRITE_LIMITS =
-            "no dual-layer encryption (aws:kms:dsse): a request that asks for it is refused";
+    private static final String WRITE_LIMITS = "no dual-layer encryption (aws:kms:dsse)";
     private static final String APPENDS =
-            "`x-amz-write-offset-bytes` appends in every bucket, to 10,000 parts at most, encrypted as what is there, and not"
-                    + " with a customer's key; so does `Range: bytes=-1-` of Dell ECS, while other ranges are refused, and a `Content-Range` of less than the whole";
+            "`x-amz-write-offset-bytes` appends in every bucket, up to 10,000 parts, with the object's encryption and never with SSE-C; so"
+                    + " does Dell ECS's `Range: bytes=-1-`; other ranges and a partial `Content-Range` are refused";
 
     private final List<Offered> offered = new ArrayList<>();
     private final List<Extension> extensions = new ArrayList<>();
@@ -260,7 +259,7 @@ public final class OperationCatalog {
         List<Unoffered> all = new ArrayList<>();
         refuse(
                 all,
-                "configurations of buckets can't be changed yet",
+                "Coffer lacks this feature",
                 "PutBucketAbac",
                 "PutBucketAnalyticsConfiguration",
                 "PutBucketIntelligentTieringConfiguration",
@@ -270,7 +269,7 @@ public final class OperationCatalog {
         refuse(all, "objects are encrypted as they were written", "UpdateObjectEncryption");
         refuse(
                 all,
-                "object annotations aren't kept",
+                "Coffer stores no object annotations",
                 "DeleteObjectAnnotation",
                 "GetObjectAnnotation",
                 "ListObjectAnnotations",

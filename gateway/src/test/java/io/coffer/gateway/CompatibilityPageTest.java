@@ -17,20 +17,18 @@ class CompatibilityPageTest {
 
     private static final String DIFFERENCES = """
 
-            ## Where answers differ from Amazon's
+            ## Differences in responses
 
-            - When CompleteMultipartUpload, CopyObject or UploadPartCopy takes longer than ten seconds, its answer begins before the result is known. It
-              has the headers that are known by then: those of the encryption, but no `x-amz-version-id` and no `x-amz-expiration`.
-            - CompleteMultipartUpload with `If-None-Match: *` is refused with 409 when the object was deleted during the upload. In a bucket without versions
-              it is not if that object was also created during the upload, or if the upload began before an upgrade from the first release was finished.
-            - SHA-512, MD5 and XXHASH checksums are refused with 501 `NotImplemented` in a cluster whose [upgrade](../operate/upgrade.md) from the first
-              release isn't finished.
-            - ListMultipartUploads takes any upload's id as `upload-id-marker`, also of one that was aborted since the last page; Amazon refuses ids that don't
-              belong to the key.
-            - In a cluster whose [upgrade](../operate/upgrade.md) from the first release isn't finished, GetObjectLegalHold answers `OFF` also for an object that
-              never had a legal hold, and GetObject and HeadObject tell of a hold only while it is on.
-            - A header without a value is taken as absent, as at Amazon, except where that could store something else than was meant: conditions of writes,
-              digests and checksums, and the source or offset of a write.
+            - If CompleteMultipartUpload, CopyObject or UploadPartCopy takes longer than ten seconds, its response begins before the result is known. It
+              then has the encryption headers, but no `x-amz-version-id` and no `x-amz-expiration`.
+            - CompleteMultipartUpload with `If-None-Match: *` is refused with 409 if the object was deleted during the upload. In an unversioned bucket
+              it succeeds if that object was also created during the upload, or if the upload began before cluster version 2.
+            - Before [cluster version](../operate/upgrade.md#finish-the-upgrade) 2, SHA-512, MD5 and XXHASH checksums get 501 `NotImplemented`.
+              GetObjectLegalHold then also returns `OFF` for an object that never had a legal hold, and GetObject and HeadObject report only an active hold.
+            - ListMultipartUploads accepts any upload id as `upload-id-marker`, even that of an upload which was aborted since the last page. Amazon refuses
+              ids that do not belong to the key.
+            - An empty header counts as absent, as at Amazon, except where that could store unintended data: in the conditions, digests, checksums,
+              source or offset of a write.
             - `aws-chunked` is never stored as the `Content-Encoding` of an object, even if its body came without that framing.
             """;
 
@@ -81,17 +79,17 @@ class CompatibilityPageTest {
         return """
                 # Compatibility with Amazon S3
 
-                Of the %d operations of Amazon's S3 API, %d are offered, %d of them without any limit. A request for one that isn't
-                is answered with 501 `NotImplemented`; none is ever taken for another operation. Headers that ask for what isn't
-                offered (checksums of new algorithms, dual-layer encryption) are refused, other unknown headers are ignored.
+                Coffer offers %2$d of the %1$d operations of Amazon's S3 API, %3$d of them without any limit. The others get 501 `NotImplemented`, and are never
+                mistaken for another operation. Headers that ask for a missing feature, such as dual-layer encryption, are refused. Other unknown headers
+                are ignored.
 
-                A presigned link may hold what a write asks for as parameters of its query instead of headers: metadata, tags, access control lists, locks,
-                the storage class and conditions. They are obeyed and need the same permissions as the headers. Checksums, the source of a copy and encryption
-                must be headers, as at Amazon. So must a digest of what will be locked: `Content-MD5` or a checksum.
+                A presigned URL may carry metadata, tags, ACLs, locks, the storage class and conditions as query parameters. They have the same effect as the
+                headers, and need the same permissions. Checksums, the source of a copy and encryption must be headers, as at Amazon, and so must the
+                `Content-MD5` or checksum of an upload under Object Lock.
 
-                This page is written by `CompatibilityPageTest` from the catalogue of operations; don't edit it.
+                `CompatibilityPageTest` generates this page from `OperationCatalog`.
 
-                | Operation | Request | Offered | Limits, or why not |
+                | Operation | Request | Offered | Limits or reason |
                 | --- | --- | --- | --- |
                 """.formatted(rows.size(), CATALOG.offered().size(), complete)
                 + String.join("", rows.values())
@@ -109,11 +107,11 @@ class CompatibilityPageTest {
         }
         return """
 
-                ## What Amazon S3 hasn't
+                ## Extensions
 
-                Extensions of dialects of S3. Signatures of version 2 cover their names and values.
+                These operations come from other dialects of S3. Signatures of version 2 cover their names and values.
 
-                | Operation | Request | Whose, and what it does |
+                | Operation | Request | Origin and effect |
                 | --- | --- | --- |
                 """ + String.join("", rows.values());
     }

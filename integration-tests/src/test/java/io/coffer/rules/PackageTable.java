@@ -33,6 +33,7 @@ record PackageTable(SortedMap<String, Row> rows) {
 
     private static String markdown(String javadoc) {
         return javadoc.replaceAll("\\s*\\n\\s*\\*?\\s*", " ")
+                .replaceAll(" \\* *$", "")
                 .replaceAll("\\{@(?:code|link) ([^}]*)}", "`$1`")
                 .replaceAll("\\s+", " ")
                 .strip();
@@ -50,8 +51,8 @@ record PackageTable(SortedMap<String, Row> rows) {
         StringBuilder page = new StringBuilder("""
                 # Packages
 
-                This page is generated from the files `package-info.java` by `TidyTest`. All names begin with `io.coffer`. The last column names the libraries
-                that are forbidden to other packages. The [architecture](architecture.md) explains the layers.
+                `TidyTest` generates this page from the files `package-info.java`. All names begin with `io.coffer`. The last column names the restricted libraries
+                that a package may use. The [architecture](architecture.md) explains the layers.
 
                 | Package | Job | May use |
                 | --- | --- | --- |

@@ -1,5 +1,5 @@
 /**
- * Generated protobuf messages and gRPC stubs: what the processes say to one another.
+ * The generated protobuf messages and gRPC stubs.
  *
  * <p>May use: protobuf, gRPC.
  */

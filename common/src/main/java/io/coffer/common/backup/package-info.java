@@ -1,6 +1,5 @@
 /**
- * Keeps backups of a cluster's metadata in a repository: each content once, encrypted, in a directory or any other place where contents
- * have names.
+ * Stores backups of a cluster's metadata in a backup target, deduplicated and encrypted.
  *
  * <p>May use: protobuf, Bouncy Castle.
  */

@@ -1,4 +1,4 @@
-/** A cache with a bound that evicts by use, and in which no owner pushes out the entries of others. */
+/** A bounded cache that evicts by use, in which no owner can displace the entries of others. */
 @NullMarked
 package io.coffer.common.cache;
 

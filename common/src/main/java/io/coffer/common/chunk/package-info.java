@@ -1,4 +1,4 @@
-/** What a dataserver offers: chunks written, read, verified and deleted, addressed by disk. */
+/** The interface of a dataserver, which writes, reads, verifies and deletes the chunks of a disk. */
 @NullMarked
 package io.coffer.common.chunk;
 

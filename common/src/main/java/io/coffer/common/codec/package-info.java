@@ -1,5 +1,5 @@
 /**
- * What all conversions to and from protobuf messages share: identifiers, byte fields and parsing.
+ * The shared parts of conversions to and from protobuf messages: identifiers, byte fields and parsing.
  *
  * <p>May use: protobuf.
  */

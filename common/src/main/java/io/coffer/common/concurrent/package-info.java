@@ -1,4 +1,4 @@
-/** Threads that a simulation can take the place of, and waits with deadlines that needn't be exact. */
+/** Threads that a simulation can replace, and waits with approximate deadlines. */
 @NullMarked
 package io.coffer.common.concurrent;
 

@@ -1,5 +1,5 @@
 /**
- * loads one file plus environment into records; refuses unknown keys
+ * Loads a file and the environment into records, and refuses unknown keys.
  *
  * <p>May use: Jackson.
  */

@@ -1,4 +1,4 @@
-/** Reed-Solomon codes, and how an extent is cut into the cells that they code; pure, without I/O. */
+/** Reed-Solomon codes and the layout of an extent in cells, without I/O. */
 @NullMarked
 package io.coffer.common.erasure;
 

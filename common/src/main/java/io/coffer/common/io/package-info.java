@@ -1,5 +1,5 @@
 /**
- * the file-system seam: real, crashable in memory, fault-injecting
+ * The file system interface, which tests replace to inject faults, with its real implementation and the buffer pools.
  *
  * <p>May use: java.nio.file.
  */

@@ -1,5 +1,5 @@
 /**
- * Lifecycle rules of buckets: what they let go of, and when.
+ * The lifecycle rules of buckets, and the dates at which they expire objects and uploads.
  *
  * <p>May use: protobuf.
  */

@@ -1,5 +1,5 @@
 /**
- * What commands, queries and replies are, and the client interface that carries them; each subject has a package below.
+ * The base types of commands, queries and replies, and the client interface for them. Each subject has a package below.
  *
  * <p>May use: protobuf.
  */

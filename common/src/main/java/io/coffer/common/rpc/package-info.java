@@ -1,5 +1,5 @@
 /**
- * Channels, TLS, deadlines.
+ * The channels, mutual TLS, certificates and deadlines of calls between nodes.
  *
  * <p>May use: gRPC, protobuf, Bouncy Castle, Netty.
  */

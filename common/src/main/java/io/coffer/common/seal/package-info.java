@@ -1,4 +1,4 @@
-/** Seals secrets with the cluster's key. */
+/** Encrypts secrets with the cluster's key. */
 @NullMarked
 package io.coffer.common.seal;
 

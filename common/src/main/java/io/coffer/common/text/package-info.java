@@ -1,4 +1,4 @@
-/** Text as people's editors save it: its encoding, and characters that are mistaken for others. */
+/** Decodes text files in the encodings of common editors, and detects lookalike characters. */
 @NullMarked
 package io.coffer.common.text;
 

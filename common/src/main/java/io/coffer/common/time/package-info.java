@@ -1,4 +1,4 @@
-/** Clock and ticker. */
+/** The clocks for the time of day and for elapsed time. */
 @NullMarked
 package io.coffer.common.time;
 

@@ -1,4 +1,4 @@
-/** Whose request a piece of work is done for: its id in log lines, and spans of a trace, in every process that it goes through. */
+/** Carries a request's id and trace span through every process that handles it. */
 @NullMarked
 package io.coffer.common.trace;
 

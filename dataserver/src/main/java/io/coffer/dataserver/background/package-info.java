@@ -1,4 +1,4 @@
-/** Scrub and compaction as step functions with a budget, and the node's place in the cluster. */
+/** Scrubbing and compaction within a budget, and the node's registration in the cluster. */
 @NullMarked
 package io.coffer.dataserver.background;
 

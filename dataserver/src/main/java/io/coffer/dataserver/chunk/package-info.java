@@ -1,4 +1,4 @@
-/** A chunk's life: append, seal, read, verify, delete. */
+/** Appends, commits, reads, verifies and deletes chunks. */
 @NullMarked
 package io.coffer.dataserver.chunk;
 

@@ -1,4 +1,4 @@
-/** Byte layouts; pure encode and decode. */
+/** Encodes and decodes the stored formats of a disk, without I/O. */
 @NullMarked
 package io.coffer.dataserver.format;
 

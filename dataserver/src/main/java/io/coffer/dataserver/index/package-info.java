@@ -1,5 +1,5 @@
 /**
- * Where each chunk is; rebuildable; the only user of RocksDB here.
+ * The rebuildable index of chunk locations; the dataserver's only user of RocksDB.
  *
  * <p>May use: RocksDB.
  */

@@ -1,12 +1,16 @@
 package io.coffer.deploy.node;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
 
 import io.coffer.common.suite.GeneratedPage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Model.ArgGroupSpec;
@@ -44,14 +48,17 @@ final class CommandsPageTest {
         for (CommandSpec section : sections) {
             page.append("\n## " + section.qualifiedName() + "\n\n");
             if (section.subcommands().isEmpty()) {
-                page.append(entry(section));
+                page.append(entry(section, List.of()));
             } else {
                 page.append(description(section) + "\n\n");
-                String options = details(section, "");
-                page.append(options.isEmpty() ? "" : "Options of all subcommands:\n\n" + options + "\nCommands:\n\n");
-                commands.stream()
+                List<CommandSpec> entries = commands.stream()
                         .filter(command -> command.parent().equals(section) && !hasSection(command))
-                        .forEach(command -> page.append(entry(command)));
+                        .toList();
+                List<String> shared = sharedArguments(entries);
+                String lists = list("Options of all subcommands", details(section))
+                        + list("Arguments of several subcommands", shared);
+                page.append(lists.isEmpty() ? "" : lists + "Commands:\n\n");
+                entries.forEach(command -> page.append(entry(command, shared)));
             }
         }
         GeneratedPage.assertCurrent("reference/commands.md", page.toString());
@@ -61,12 +68,32 @@ final class CommandsPageTest {
         return command.parent().parent() == null || !command.subcommands().isEmpty();
     }
 
-    private static String entry(CommandSpec command) {
+    /** The explanations that would be repeated in a section, except for arguments that have several meanings there. */
+    private static List<String> sharedArguments(List<CommandSpec> entries) {
+        return entries.stream()
+                .flatMap(command -> details(command).stream())
+                .collect(groupingBy(line -> line.split(": ", 2)[0], LinkedHashMap::new, toList()))
+                .values()
+                .stream()
+                .filter(lines -> lines.size() > 1 && Set.copyOf(lines).size() == 1)
+                .map(List::getFirst)
+                .toList();
+    }
+
+    private static String list(String title, List<String> lines) {
+        return lines.isEmpty() ? "" : title + ":\n\n- " + String.join("\n- ", lines) + "\n\n";
+    }
+
+    private static String entry(CommandSpec command, List<String> shared) {
         String aliases = Arrays.stream(command.aliases())
                 .sorted()
                 .map(alias -> " Alias: `" + alias + "`.")
                 .collect(joining());
-        return "- **`" + synopsis(command) + "`**<br>" + description(command) + aliases + "\n" + details(command, "  ");
+        String details = details(command).stream()
+                .filter(line -> !shared.contains(line))
+                .map(line -> "  - " + line + "\n")
+                .collect(joining());
+        return "- **`" + synopsis(command) + "`**<br>" + description(command) + aliases + "\n" + details;
     }
 
     private static String description(CommandSpec command) {
@@ -95,19 +122,17 @@ final class CommandsPageTest {
     }
 
     /** Lists the arguments that have a description, and the command's own exit codes. */
-    private static String details(CommandSpec command, String indent) {
-        StringBuilder list = new StringBuilder();
+    private static List<String> details(CommandSpec command) {
+        List<String> lines = new ArrayList<>();
         for (ArgSpec argument : arguments(command)) {
             if (argument.description().length > 0) {
-                list.append(
-                        indent + "- `" + spelling(argument, true) + "`: " + sentence(argument.description()) + "\n");
+                lines.add("`" + spelling(argument, true) + "`: " + sentence(argument.description()));
             }
         }
         command.usageMessage()
                 .exitCodeList()
-                .forEach(
-                        (code, meaning) -> list.append(indent + "- Exit code " + code.strip() + ": " + meaning + "\n"));
-        return list.toString();
+                .forEach((code, meaning) -> lines.add("Exit code " + code.strip() + ": " + meaning));
+        return lines;
     }
 
     /** The positional parameters, and then the options by name, without inherited options and those for help. */

@@ -1,4 +1,4 @@
-/** Decides who sends a request and what that sender may do. */
+/** Identifies the sender of a request and decides on its permissions. */
 @NullMarked
 package io.coffer.gateway.access;
 

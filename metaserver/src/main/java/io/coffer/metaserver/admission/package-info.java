@@ -1,4 +1,4 @@
-/** Lets nodes into the cluster: its certificate authority, its join tokens, and the first node. */
+/** Admits nodes to the cluster: its certificate authority, its join tokens and the first node. */
 @NullMarked
 package io.coffer.metaserver.admission;
 

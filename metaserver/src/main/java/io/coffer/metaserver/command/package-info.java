@@ -1,5 +1,5 @@
 /**
- * Sealed command types, codec, leader-side stamping of time and ids.
+ * Collects commands into batches, and encodes them as entries of the Raft log.
  *
  * <p>May use: protobuf.
  */

@@ -1,4 +1,4 @@
-/** Makes metadata that come from a backup fit to serve again, and compares them with what is on the disks. */
+/** Prepares metadata from a backup for service, and compares them with the chunks on the disks. */
 @NullMarked
 package io.coffer.metaserver.restore;
 

@@ -1,4 +1,4 @@
-/** What the deterministic rules of all subjects share: limits and the time of a command; each subject has a package below. */
+/** The limits and the command timestamp that the deterministic rules of all subjects share. Each subject has a package below. */
 @NullMarked
 package io.coffer.metaserver.state;
 

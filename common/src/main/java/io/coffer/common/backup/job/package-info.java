@@ -1,5 +1,5 @@
 /**
- * The backups that operators ask for, once or by a schedule, and how far they are, as the system group keeps them.
+ * The requested and scheduled backups and their progress, as the system group stores them.
  *
  * <p>May use: protobuf.
  */

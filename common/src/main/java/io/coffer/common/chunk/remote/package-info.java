@@ -1,5 +1,5 @@
 /**
- * Chunk stores of other nodes: the framed protocol's client.
+ * The client of the chunk transport, for the chunk stores of other nodes.
  *
  * <p>May use: Netty, protobuf.
  */

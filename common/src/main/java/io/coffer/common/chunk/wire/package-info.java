@@ -1,5 +1,5 @@
 /**
- * The framed protocol between the users of chunks and dataservers: frames, their bounds, and their messages.
+ * The frames, limits and messages of the chunk transport.
  *
  * <p>May use: Netty, protobuf.
  */

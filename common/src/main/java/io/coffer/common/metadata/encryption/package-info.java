@@ -1,5 +1,5 @@
 /**
- * The values, commands, queries and replies about encryption: seals, master keys and wrapping data keys anew.
+ * The values, commands, queries and replies about encryption: wrapped data keys (seals), master keys and rewrapping.
  *
  * <p>May use: protobuf.
  */

@@ -1,5 +1,5 @@
 /**
- * The values, commands, queries and replies about giving back the bytes of removed versions and parts.
+ * The values, commands, queries and replies about reclaiming the space of removed versions and parts.
  *
  * <p>May use: protobuf.
  */

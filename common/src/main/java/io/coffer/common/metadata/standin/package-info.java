@@ -1,5 +1,5 @@
 /**
- * The command, query and reply about stand-ins: extents that are kept as copies until a gateway has coded them.
+ * The command, query and reply about temporarily replicated extents (stand-ins).
  *
  * <p>May use: protobuf.
  */

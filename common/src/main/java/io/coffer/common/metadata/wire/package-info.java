@@ -1,5 +1,5 @@
 /**
- * Finds the record that a message of the Raft log or of the network stands for.
+ * Decodes the messages of the Raft log and of the network into records.
  *
  * <p>May use: protobuf.
  */

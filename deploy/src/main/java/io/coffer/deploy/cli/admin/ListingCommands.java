@@ -21,7 +21,7 @@ final class ListingCommands {
             this.columns = columns;
         }
 
-        @Command(name = "list", description = "List all of them.", mixinStandardHelpOptions = true)
+        @Command(name = "list", description = "List all ${PARENT-COMMAND-NAME}s.", mixinStandardHelpOptions = true)
         int list() throws AdminFailure {
             try (AdminClient client = admin.client()) {
                 admin.print(client.list(Map.of(), path), columns);

@@ -1,5 +1,5 @@
 /**
- * People whom others vouch for: OpenID providers, an LDAP directory and client certificates, and the users that they become.
+ * Logins through OpenID providers, an LDAP directory and client certificates, and the resulting federated users.
  *
  * <p>May use: Nimbus JOSE, UnboundID.
  */

@@ -1,4 +1,4 @@
-/** Uploads by HTML forms: their parts, their fields, and the policy that was signed. */
+/** Uploads by HTML forms: their parts, their fields and their signed policy. */
 @NullMarked
 package io.coffer.gateway.access.form;
 

@@ -1,4 +1,4 @@
-/** What authentication, authorisation and the operations know of a request: who sent it, what it is about, and its parameters. */
+/** The view of a request that authentication, authorisation and the operations share: its sender, target and parameters. */
 @NullMarked
 package io.coffer.gateway.access.request;
 

@@ -1,4 +1,4 @@
-/** Keeps the operator's profiles and the switches of the cluster, tenants, accounts and buckets, and remembers what they resolve to. */
+/** Stores the custom profiles and the profile settings of the cluster, tenants, accounts and buckets, and caches the resolved values. */
 @NullMarked
 package io.coffer.gateway.access.settings;
 

@@ -30,7 +30,7 @@ final class AdminRoutes {
         routes.addAll(ClusterRoutes.of(parts));
         routes.addAll(DeliveryRoutes.of(parts, reach));
         routes.add(Route.route(
-                        "GetOpenApi", "GET openapi.json", Access.UNSIGNED, "The OpenAPI document of this interface.")
+                        "GetOpenApi", "GET openapi.json", Access.UNSIGNED, "Returns the OpenAPI document of this API.")
                 .answers(JsonNode.class, _ -> OpenApi.of(routes, parts.version())));
         return new RouteTable(routes);
     }

@@ -1,5 +1,5 @@
 /**
- * The admin interface: the way of a request from its signature to its answer and audit event; metrics and health.
+ * The admin API's pipeline from signature to response and audit event, and the routes for metrics and health.
  *
  * <p>May use: Jackson.
  */

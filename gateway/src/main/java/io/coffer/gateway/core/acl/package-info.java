@@ -1,4 +1,4 @@
-/** Access control lists: who is granted what, canned lists, and what headers ask for. */
+/** ACLs: their grants, the canned ACLs, and the headers that request them. */
 @NullMarked
 package io.coffer.gateway.core.acl;
 

@@ -1,4 +1,4 @@
-/** The audit log: who changed what and who was refused, written to files, syslog or a webhook. */
+/** The audit log of changes and refusals, which is written to files, syslog or a webhook. */
 @NullMarked
 package io.coffer.gateway.core.audit;
 

@@ -1,4 +1,4 @@
-/** What refuses a request, wherever that is found out: the catalogue of S3 errors, and the exception that carries one. */
+/** The catalogue of S3 errors, and the exception that refuses a request with one. */
 @NullMarked
 package io.coffer.gateway.core.error;
 

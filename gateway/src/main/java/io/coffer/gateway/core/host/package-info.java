@@ -1,4 +1,4 @@
-/** What a request's host name stands for (S3, a delivery host or a website), and the router that sends it there. */
+/** Routes a request by its host name to S3, a delivery host or a website. */
 @NullMarked
 package io.coffer.gateway.core.host;
 

@@ -38,7 +38,8 @@ public final class Switch<T> {
             "links",
             Level.ACCOUNT,
             Comparator.reverseOrder(),
-            "Where signature version 2 is accepted: nowhere, in presigned links and HTML forms (which `aws s3 presign` and boto3 sign by version 2 unless told otherwise), or in headers too.");
+            "Where signature version 2 is accepted: nowhere, in presigned links and HTML forms (which `aws s3 presign` and boto3 sign by"
+                    + " version 2 by default), or in headers too.");
 
     public static final Switch<Optional<LocalDate>> SIGV2_KEYS_BEFORE = guard(
             "s3.sigv2-keys-before",
@@ -46,7 +47,7 @@ public final class Switch<T> {
             "",
             Level.ACCOUNT,
             Comparator.comparing(day -> day.orElse(LocalDate.MAX), Comparator.reverseOrder()),
-            "Only keys that were made before this day (UTC) may sign by version 2. Empty for all keys.");
+            "Only keys that were created before this day (UTC) may sign by version 2. Empty for all keys.");
 
     public static final Switch<Transport> TRANSPORT = guard(
             "s3.transport",
@@ -54,7 +55,7 @@ public final class Switch<T> {
             "both",
             Level.BUCKET,
             Comparator.naturalOrder(),
-            "Whether plain HTTP is served or refused. It is never redirected, so that nothing travels twice.");
+            "Whether plain HTTP is served or refused. It is never redirected, so that no request is sent twice.");
 
     public static final Switch<AccessMode> ACCESS_MODE = guard(
             "s3.access-mode",
@@ -62,7 +63,8 @@ public final class Switch<T> {
             "normal",
             Level.BUCKET,
             Comparator.naturalOrder(),
-            "With `cdn-origin`, objects cannot be downloaded through S3, but through delivery hosts, websites and the admin API. With `write-only`, only a full operator can, through the admin API.");
+            "With `cdn-origin`, objects cannot be downloaded through S3, but still through delivery hosts, websites and the admin API. With"
+                    + " `write-only`, only a full operator can download them, through the admin API.");
 
     public static final Switch<PublicAccessMode> PUBLIC_ACCESS = guard(
             "s3.public-access",
@@ -70,7 +72,7 @@ public final class Switch<T> {
             "allow",
             Level.BUCKET,
             Comparator.naturalOrder(),
-            "With `blocked-at-first`, new buckets get a full public-access block, which their owner may lift. With `deny`, the block always holds.");
+            "With `blocked-at-first`, new buckets get a full public-access block, which their owner may lift. With `deny`, the block always applies.");
 
     public static final Switch<AclMode> ACL_MODE = guard(
             "s3.acl-mode",
@@ -78,7 +80,8 @@ public final class Switch<T> {
             "full",
             Level.BUCKET,
             Comparator.comparing(mode -> mode == AclMode.DISABLED),
-            "Which access control lists there are: Amazon's, those of buckets (which their objects share), or none. They count only in buckets whose ownership controls say so.");
+            "The available ACLs: Amazon's, only those of buckets (which their objects share), or none. They apply only in buckets whose"
+                    + " ownership controls enable them.");
 
     public static final Switch<ObjectOwnership> OWNERSHIP = of(
             "s3.ownership",
@@ -90,14 +93,14 @@ public final class Switch<T> {
                     ObjectOwnership::text),
             "BucketOwnerEnforced",
             Level.ACCOUNT,
-            "The object ownership of buckets whose creator names none. The last two let access control lists count.");
+            "The default object ownership of new buckets. The last two values enable ACLs.");
 
     public static final Switch<Boolean> LOCK_NEW_BUCKETS = of(
             "s3.lock-new-buckets",
             Values.BOOLEAN,
             "false",
             Level.ACCOUNT,
-            "Whether buckets are made with versioning and Object Lock, unless their creator declines.");
+            "Whether buckets are created with versioning and Object Lock, unless their creator declines.");
 
     public static final Switch<Checksums> CHECKSUMS = of(
             "s3.checksums",
@@ -120,7 +123,7 @@ public final class Switch<T> {
             Values.BOOLEAN,
             "false",
             Level.BUCKET,
-            "Whether a bucket has the two files in which Veeam looks for capacity. The free space is told only where an operator has switched this on.");
+            "Whether a bucket has the two files in which Veeam looks for capacity. The free space is reported only if an operator has enabled this.");
 
     public static final Switch<Compression> COMPRESSION = of(
             "s3.compression",
@@ -129,26 +132,22 @@ public final class Switch<T> {
             Level.BUCKET,
             "Whether new objects are stored compressed where that saves space.");
 
-    public static final Switch<Boolean> EMPTY_OWNER = of(
-            "s3.empty-owner",
-            Values.BOOLEAN,
-            "false",
-            Level.ACCOUNT,
-            "Whether ListBuckets answers with an empty owner.");
+    public static final Switch<Boolean> EMPTY_OWNER =
+            of("s3.empty-owner", Values.BOOLEAN, "false", Level.ACCOUNT, "Whether ListBuckets returns an empty owner.");
 
     public static final Switch<String> REGION = of(
             "s3.region",
             Values.TEXT,
             "us-east-1",
             Level.CLUSTER,
-            "The region of buckets whose creator names none: letters, digits and hyphens. If `s3.regions` does not have it, the first of those is taken.");
+            "The default region of new buckets: letters, digits and hyphens. If `s3.regions` does not have it, the first of those is used.");
 
     public static final Switch<List<String>> REGIONS = of(
             "s3.regions",
             Values.LIST,
             "",
             Level.CLUSTER,
-            "The regions that are accepted in signatures and for new buckets. Empty accepts any. The admin interface takes every region.");
+            "The regions that are accepted in signatures and for new buckets. Empty accepts any. The admin API accepts every region.");
 
     public static final Switch<List<String>> REGION_POLICIES = of(
             "s3.region-policies",
@@ -183,14 +182,14 @@ public final class Switch<T> {
             Values.URL,
             "",
             Level.TENANT,
-            "Where each purge is posted, so that a CDN can be emptied too. Every account below can see the address.");
+            "The URL to which each purge is posted, so that a CDN can be purged too. It is visible to all accounts of that level.");
 
     public static final Switch<DeliveryPolicy> DELIVERY_POLICY = of(
             "delivery.policy",
             Values.of(DeliveryPolicy.class),
             "off",
             Level.BUCKET,
-            "Who gets a bucket's files from its delivery host: nobody, the holders of signed links, or everybody.");
+            "The audience of a bucket's delivery host: none, the holders of signed links, or everyone.");
 
     public static final Switch<String> DELIVERY_CACHE_CONTROL = of(
             "delivery.cache-control",
@@ -211,14 +210,14 @@ public final class Switch<T> {
             Values.BOOLEAN,
             "false",
             Level.BUCKET,
-            "Whether a website answers a page that is missing with its start page and status 200, as single-page apps need.");
+            "Whether a website answers a request for a missing page with its index document and status 200, as single-page apps need.");
 
     public static final Switch<Boolean> FOLDER_LISTING = of(
             "website.listing",
             Values.BOOLEAN,
             "false",
             Level.BUCKET,
-            "Whether a website lists the folders that have no start page.");
+            "Whether a website lists the folders that have no index document.");
 
     public static final Switch<BucketNaming> BUCKET_NAMING = of(
             "naming.bucket",
@@ -246,7 +245,7 @@ public final class Switch<T> {
             Values.of(ExtraHeaders.class),
             "none",
             Level.ACCOUNT,
-            "With `swift`, answers also have the headers that OpenStack Swift's S3 interface sends.");
+            "With `swift`, responses also have the headers that OpenStack Swift's S3 interface sends.");
 
     public static final Switch<String> SERVER_NAME = of(
             "headers.server",
@@ -268,7 +267,7 @@ public final class Switch<T> {
             "0",
             Level.ACCOUNT,
             Comparator.comparingInt(limit -> limit == 0 ? Integer.MIN_VALUE : -limit),
-            "The most enabled keys of an account and its users together; `0` for no limit.");
+            "The maximum number of enabled keys of an account and its users together; `0` for no limit.");
 
     public static final Switch<Integer> MAX_KEYS_PER_USER = guard(
             "keys.max-per-user",
@@ -276,14 +275,14 @@ public final class Switch<T> {
             "100",
             Level.ACCOUNT,
             Comparator.reverseOrder(),
-            "The most keys of one user, enabled or not. An account is what OpenStack calls a project.");
+            "The maximum number of keys of one user, enabled or not. OpenStack calls an account a project.");
 
     public static final Switch<Boolean> REGENERATE_KEYS = of(
             "keys.regenerate",
             Values.BOOLEAN,
             "true",
             Level.ACCOUNT,
-            "Whether a key can get a new secret under the same id. A full operator always can give it one.");
+            "Whether a key can get a new secret under the same id. A full operator can always do that.");
 
     public static final Switch<Boolean> INACTIVE_KEYS = of(
             "keys.inactive-state",
@@ -306,20 +305,20 @@ public final class Switch<T> {
             "policies",
             Level.ACCOUNT,
             Comparator.reverseOrder(),
-            "With `flat`, every user of an account has `AmazonS3FullAccess` without being given it.");
+            "With `flat`, every user of an account has `AmazonS3FullAccess` without an attachment.");
 
     public static final Switch<Boolean> VERSIONING =
-            feature("versioning", "PutBucketVersioning is offered. Without it, Object Lock switches versioning on.");
+            feature("versioning", "PutBucketVersioning is offered. Without it, Object Lock enables versioning.");
 
     public static final Switch<Boolean> OBJECT_LOCK =
-            feature("object-lock", "buckets can get Object Lock. Buckets that have it keep all of it.");
+            feature("object-lock", "buckets can get Object Lock. Buckets that already have it are unaffected.");
 
     public static final Switch<LifecycleRules> LIFECYCLE = of(
             "features.lifecycle",
             Values.of(LifecycleRules.class),
             "on",
             Level.ACCOUNT,
-            "Which lifecycle rules can be set: all, those that never remove a current version, or none.");
+            "The permitted lifecycle rules: all, those that never remove a current version, or none.");
 
     public static final Switch<Boolean> TAGGING = feature("tagging", "objects can be given tags.");
 
@@ -330,7 +329,7 @@ public final class Switch<T> {
             Values.number(1, 3600),
             "60",
             Level.BUCKET,
-            "How long each gateway gathers the lines of an access log before it delivers them as one object.");
+            "The interval at which each gateway delivers the lines of an access log as one object.");
 
     public static final Switch<Boolean> WEBSITE = guard(
             "features.website",
@@ -346,7 +345,7 @@ public final class Switch<T> {
             "true",
             Level.ACCOUNT,
             Comparator.reverseOrder(),
-            "Whether delivery hosts serve buckets at all, whatever their `delivery.policy` is.");
+            "Whether delivery hosts serve buckets at all, regardless of their `delivery.policy`.");
 
     public static final Switch<Boolean> FORCE_DELETE = guard(
             "features.force-delete",
@@ -362,7 +361,7 @@ public final class Switch<T> {
 
     public static final Switch<Boolean> RENAME = feature("rename", "RenameObject is offered.");
 
-    public static final Switch<Boolean> ROLES = feature("sts-roles", "roles can be made and assumed.");
+    public static final Switch<Boolean> ROLES = feature("sts-roles", "roles can be created and assumed.");
 
     public static final Switch<Boolean> KEYSTONE =
             feature("keystone", "an account's users can log in through Keystone's API.");

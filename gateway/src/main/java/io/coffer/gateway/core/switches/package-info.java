@@ -1,4 +1,4 @@
-/** The switches by which a store speaks one provider's dialect or another, the profiles that set them, and how levels combine; pure, without I/O. */
+/** The profile settings (switches), the profiles that set them, and the rules that combine levels, without I/O. */
 @NullMarked
 package io.coffer.gateway.core.switches;
 

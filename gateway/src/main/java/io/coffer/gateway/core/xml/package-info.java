@@ -1,8 +1,4 @@
-/**
- * Wire documents as records with the only XML codec.
- *
- * <p>May use: Jackson.
- */
+/** S3's XML documents as records, and their only reader and writer. */
 @NullMarked
 package io.coffer.gateway.core.xml;
 

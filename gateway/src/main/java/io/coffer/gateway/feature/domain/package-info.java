@@ -1,4 +1,4 @@
-/** The own domains of sites, such as www.example.com for a bucket, with their certificates: how they are kept, and what is in force. */
+/** Stores the custom domains of buckets with their certificates, and keeps each gateway's view of them current. */
 @NullMarked
 package io.coffer.gateway.feature.domain;
 

@@ -1,4 +1,4 @@
-/** What a protection policy would give in a cluster: a pure function of the cluster map. */
+/** Computes the capacity, fault tolerance and durability of a protection policy from the cluster map. */
 @NullMarked
 package io.coffer.gateway.feature.plan;
 

@@ -1,4 +1,4 @@
-/** Wrapping data keys anew after a key of the key store was rotated: what is asked for, who does it, and how far it is. */
+/** The job that rewraps data keys after a key of the key store was rotated. */
 @NullMarked
 package io.coffer.gateway.feature.rewrap;
 

@@ -1,4 +1,4 @@
-/** Proves metadata and chunks against each other, a page at a time, and names the objects that are not whole. */
+/** Checks metadata and chunks against each other, a page at a time, and reports unhealthy objects. */
 @NullMarked
 package io.coffer.gateway.feature.verify;
 

@@ -1,4 +1,4 @@
-/** Serves buckets as websites: start and error pages, redirects, folder listings, and the check of why a site is not seen. */
+/** Serves buckets as websites, with index and error documents, redirects and folder listings, and diagnoses sites. */
 @NullMarked
 package io.coffer.gateway.feature.website;
 

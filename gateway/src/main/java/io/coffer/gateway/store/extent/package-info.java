@@ -1,4 +1,4 @@
-/** Writes and reads extents as copies or erasure codes, whichever members fail, and codes those that were kept as copies. */
+/** Writes and reads extents as copies or erasure codes despite failing members, and encodes temporarily replicated extents. */
 @NullMarked
 package io.coffer.gateway.store.extent;
 

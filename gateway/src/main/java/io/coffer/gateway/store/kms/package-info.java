@@ -1,5 +1,5 @@
 /**
- * The keys that wrap data keys: the key store, and the root key that nothing is kept without.
+ * The key store, whose keys wrap data keys, and the root key that protects it.
  *
  * <p>May use: Jackson.
  */

@@ -1,8 +1,4 @@
-/**
- * Calls to metaservers and dataservers: conversion, retry, hedging.
- *
- * <p>May use: gRPC, protobuf.
- */
+/** Calls the metadata groups with retries, caches buckets and the cluster map, and tracks the health of volume members. */
 @NullMarked
 package io.coffer.gateway.store.metadata;
 

@@ -1,4 +1,4 @@
-/** Body streams: aws-chunked, digests, encryption, cutting into extents. */
+/** Body streams: aws-chunked framing, digests and encryption. */
 @NullMarked
 package io.coffer.gateway.store.payload;
 

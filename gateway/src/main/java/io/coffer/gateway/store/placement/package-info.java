@@ -1,4 +1,4 @@
-/** Pure choice of a volume, and of the copy to read. */
+/** Chooses the volume to write and the copy to read, without I/O. */
 @NullMarked
 package io.coffer.gateway.store.placement;
 

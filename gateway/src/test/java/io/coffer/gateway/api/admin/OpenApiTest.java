@@ -3,12 +3,11 @@ package io.coffer.gateway.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coffer.common.suite.GeneratedPage;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.RouteTable;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -17,15 +16,13 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The served document and the page of routes. {@link AdminFixture} holds the answers of all other tests against the same document. */
 final class OpenApiTest extends AdminFixture {
-    private static final Path PAGE = Path.of("..", "docs", "reference", "admin-routes.md");
-
     private static final String INTRODUCTION = """
-            # The routes of the admin interface
+            # Routes of the admin API
 
-            [admin-api.md](admin-api.md#who-may-call-what) explains the callers. An `iam:` action opens a route to those who are allowed it, for their own
-            account. `GET /v1/openapi.json` adds the parameters, bodies and answers. This page is generated from that document by `OpenApiTest`.
+            [The admin API](admin-api.md#callers) explains the callers. A route with an `iam:` or `s3:` action is also open to callers with that permission, in their
+            own account. `GET /v1/openapi.json` adds the parameters, bodies and responses. `OpenApiTest` generates this page from that document.
 
-            | Request | Name | Who | What it does |
+            | Request | Name | Callers | Purpose |
             | --- | --- | --- | --- |
             """;
 
@@ -82,11 +79,6 @@ final class OpenApiTest extends AdminFixture {
                                         operation.get("operationId").asString(),
                                         operation.get("description").asString().replaceAll("^Allowed for: |\\.$", ""),
                                         operation.get("summary").asString()))));
-        if ("write".equals(System.getProperty("coffer.docs"))) {
-            Files.writeString(PAGE, page);
-        }
-        assertThat(Files.readString(PAGE))
-                .as("stale: run this test with -Dcoffer.docs=write")
-                .isEqualTo(page.toString());
+        GeneratedPage.assertCurrent("reference/admin-routes.md", page.toString());
     }
 }

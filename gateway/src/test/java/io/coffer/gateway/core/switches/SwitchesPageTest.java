@@ -7,15 +7,15 @@ import org.junit.jupiter.api.Test;
 
 class SwitchesPageTest {
     private static final String INTRODUCTION = """
-            # Switches
+            # Profile settings (switches)
 
-            These are all switches, and the values that the built-in profiles give them. [Profiles](../use/profiles.md) explains how to set them. Each
-            name is also a key of the [configuration](../deploy/configure.md): `naming.key` is `key` in the section `naming`, or `COFFER_NAMING_KEY`.
+            This page lists all profile settings, which commands and the admin API call *switches*. [Profiles](../use/profiles.md) explains how to set them.
+            Each name is also a key of the [configuration](../deploy/configure.md): `naming.key` is `key` in the section `naming`, or `COFFER_NAMING_KEY`.
 
-            *Level* is the lowest level that can set a switch. A *guard* that was set at one level can only become stricter below it.
+            *Level* is the lowest level that accepts the setting. Once an *enforced* setting is made at one level, lower levels can only make it stricter.
             `SwitchesPageTest` generates this page from `Switch` and `BuiltInProfiles`.
 
-            | Switch | Values | Default | Level | Meaning |
+            | Setting | Values | Default | Level | Meaning |
             | --- | --- | --- | --- | --- |
             """;
 
@@ -23,8 +23,7 @@ class SwitchesPageTest {
     void thePageSaysWhatTheCodeSays() throws IOException {
         StringBuilder page = new StringBuilder(INTRODUCTION);
         Switch.all().forEach(which -> page.append(row(which)));
-        page.append(
-                "\n## Built-in profiles\n\nAn empty cell is a switch that the profile does not name.\n\n| Switch |");
+        page.append("\n## Built-in profiles\n\nAn empty cell means that the profile omits the setting.\n\n| Setting |");
         BuiltInProfiles.ALL.forEach(
                 profile -> page.append(" `").append(profile.exactName()).append("` |"));
         page.append("\n| --- |")
@@ -51,7 +50,7 @@ class SwitchesPageTest {
                         which,
                         which.choices(),
                         code(which.print(which.defaultValue())),
-                        which.lowest().text() + (which.isGuard() ? ", guard" : ""),
+                        which.lowest().text() + (which.isGuard() ? ", enforced" : ""),
                         which.meaning());
     }
 

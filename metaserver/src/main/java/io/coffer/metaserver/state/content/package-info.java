@@ -1,5 +1,5 @@
 /**
- * The rows that say where the bytes of versions and parts are, the queue through which they are given back, and the rows of stand-ins.
+ * The rows that locate the bytes of versions and parts, the reclaim queue, and the rows of temporarily replicated extents.
  *
  * <p>May use: protobuf.
  */

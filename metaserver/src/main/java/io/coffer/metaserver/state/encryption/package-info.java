@@ -1,4 +1,4 @@
-/** The rules and queries that find and replace outdated seals. */
+/** The rules and queries that find and replace outdated wrapped data keys (seals). */
 @NullMarked
 package io.coffer.metaserver.state.encryption;
 

@@ -1,4 +1,4 @@
-/** The rules and queries that work off the reclaim queue. */
+/** The rules and queries that process the reclaim queue. */
 @NullMarked
 package io.coffer.metaserver.state.reclaim;
 

@@ -1,4 +1,4 @@
-/** The rules and queries by which stand-ins are listed and replaced with coded extents. */
+/** The rules and queries that list temporarily replicated extents (stand-ins) and replace them with coded ones. */
 @NullMarked
 package io.coffer.metaserver.state.standin;
 

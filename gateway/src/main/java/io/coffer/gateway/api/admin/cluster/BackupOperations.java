@@ -42,14 +42,17 @@ final class BackupOperations {
             @Meaning("Counts the attempts.") long job,
             String location,
 
-            @Meaning("The metaserver that writes it; empty in a store of one process.")
+            @Meaning("The metaserver that writes it; empty in a single-node deployment.")
             String node,
 
             @Meaning("RUNNING, DONE or FAILED.") String state,
             String begun,
             @Meaning("How many of totalBytes are done.") long bytes,
             long totalBytes,
-            @Meaning("What the place did not have yet.") long newBytes,
+
+            @Meaning("The bytes that the backup target did not have yet.")
+            long newBytes,
+
             String problem) {
         static ListedBackup of(BackupJob job, ClusterMap map) {
             BackupJob.Progress progress = job.progress();

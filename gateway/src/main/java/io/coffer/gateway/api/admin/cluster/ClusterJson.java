@@ -23,8 +23,7 @@ final class ClusterJson {
             String role,
             @Meaning("UP, DOWN or LOST.") String state,
 
-            @Meaning("Whether an operator wants it emptied.")
-            boolean draining,
+            @Meaning("Whether it is being drained.") boolean draining,
 
             String location,
             String address) {
@@ -51,7 +50,10 @@ final class ClusterJson {
             String id,
             String role,
             @Meaning("OPEN, USED or EXPIRED.") String state,
-            @Meaning("Who used it; empty while nobody has.") String nodeId,
+
+            @Meaning("The node that used it; empty while it is unused.")
+            String nodeId,
+
             String expires) {
         static ListedToken of(JoinToken token, long nowMillis) {
             NodeId user = token.node();
@@ -71,7 +73,7 @@ final class ClusterJson {
             @Meaning("The preferred one.") String leader,
             List<String> members,
 
-            @Meaning("Members that aren't taken in yet or lack much of the log.")
+            @Meaning("Members that are still joining or lag far behind.")
             List<String> behind) {
         static ListedGroup of(ClusterMap map, MetadataGroup group) {
             List<String> members = names(map, group.members());
@@ -94,14 +96,14 @@ final class ClusterJson {
             String policy,
             String scheme,
             String state,
-            @Meaning("Members that may miss chunks.") int behind,
+            @Meaning("Members that may lack chunks.") int behind,
             List<VolumeMember> members) {
         record VolumeMember(
                 String nodeId,
                 String node,
                 String diskId,
 
-                @Meaning("From when on it may miss chunks; empty when it has them all.")
+                @Meaning("The time since which it may lack chunks; empty if it is complete.")
                 String behindSince) {}
 
         static ListedVolume of(ClusterMap map, Volume volume) {
@@ -139,7 +141,8 @@ final class ClusterJson {
             @Meaning("Why it can't serve; empty when it can.")
             String notReady,
 
-            @Meaning("Redundancy of volumes and metadata groups; not WHOLE while stand-ins or damaged chunks wait.")
+            @Meaning(
+                    "Redundancy of volumes and metadata groups; not WHOLE (healthy) while temporarily replicated extents or damaged chunks wait.")
             String redundancy,
 
             long uptimeSeconds,
@@ -158,10 +161,12 @@ final class ClusterJson {
             @Meaning("Extents that are kept as copies until they can be coded.")
             long standIns,
 
-            @Meaning("Of the disks that have not failed.") long totalBytes,
+            @Meaning("The size of the disks that have not failed.")
+            long totalBytes,
+
             long freeBytes,
 
-            @Meaning("Of chunks that no metadata name, and that stay until an operator decides.")
+            @Meaning("The size of the orphan chunks that await an operator's decision.")
             long heldOrphanBytes,
 
             @Meaning("When the last good backup was made.") String lastBackup,

@@ -36,11 +36,15 @@ public final class ClusterRoutes {
 
     private static List<Route> health(ClusterOperations cluster, RepairOperations repair, VerifyOperations verify) {
         return List.of(
-                route("GetStatus", "GET status", READ_ONLY, "The state of the cluster.")
+                route("GetStatus", "GET status", READ_ONLY, "Shows the state of the cluster.")
                         .answers(ClusterJson.Status.class, cluster::status),
-                route("ListVolumes", "GET volumes", READ_ONLY, "The volumes and the disks that hold them.")
+                route("ListVolumes", "GET volumes", READ_ONLY, "Lists the volumes and their disks.")
                         .lists(ClusterJson.ListedVolume.class, cluster::listVolumes),
-                route("GetRepair", "GET repair", READ_ONLY, "How whole the volumes are, and how far repair is.")
+                route(
+                                "GetRepair",
+                                "GET repair",
+                                READ_ONLY,
+                                "Shows the health of the volumes and the progress of repair.")
                         .answers(RepairJson.class, repair::status),
                 route(
                                 "Verify",
@@ -50,22 +54,22 @@ public final class ClusterRoutes {
                         .changingNothing()
                         .body(
                                 Field.name("bucket", "Only this bucket."),
-                                Field.text("prefix", "Only keys of that bucket that begin so."),
-                                Field.flag("quick", "Asks whether chunks are there, and does not read them."),
-                                Field.text("after", "The next of the page before."))
+                                Field.text("prefix", "Only keys of that bucket that begin with this prefix."),
+                                Field.flag("quick", "Checks that chunks exist, without reading them."),
+                                Field.text("after", "The field next of the previous page."))
                         .lenient()
                         .answers(VerifyOperations.VerifiedPage.class, verify::verify));
     }
 
     private static List<Route> nodes(ClusterOperations cluster) {
         return List.of(
-                route("ListNodes", "GET nodes", READ_ONLY, "The nodes.")
+                route("ListNodes", "GET nodes", READ_ONLY, "Lists the nodes.")
                         .lists(ClusterJson.ListedNode.class, cluster::listNodes),
                 route(
                                 "DrainNode",
                                 "POST nodes/{node}/drain",
                                 OPERATIONS,
-                                "Moves what is on a node to others. It takes no new volumes.")
+                                "Moves all volume members off a node, and gives it no new ones.")
                         .does(cluster::drainNode),
                 route("UndrainNode", "POST nodes/{node}/undrain", OPERATIONS, "Ends the draining of a node.")
                         .does(cluster::undrainNode),
@@ -73,27 +77,31 @@ public final class ClusterRoutes {
                                 "GiveUpNode",
                                 "POST nodes/{node}/lost",
                                 OPERATIONS,
-                                "Counts a dataserver that is down as lost at once, until it is heard again. 409 NodeIsUp while it is up.")
+                                "Declares a dataserver that is down lost, until it responds again. 409 NodeIsUp while it is up.")
                         .does(cluster::giveUpNode),
                 route(
                                 "RemoveNode",
                                 "DELETE nodes/{node}",
                                 OPERATIONS,
-                                "Removes a node for good, and its process ends. 409 InUse while a volume or a metadata group has a member there.")
+                                "Removes a node permanently, and its process exits. 409 InUse while a volume or a metadata group has a member there.")
                         .does(cluster::removeNode),
-                route("ListMetadataGroups", "GET metaservers", READ_ONLY, "The metadata groups and their members.")
+                route(
+                                "ListMetadataGroups",
+                                "GET metaservers",
+                                READ_ONLY,
+                                "Lists the metadata groups and their members.")
                         .lists(ClusterJson.ListedGroup.class, cluster::listGroups),
                 route(
                                 "AddMetaserver",
                                 "POST metaservers/{node}",
                                 OPERATIONS,
-                                "Makes a metaserver a member of every metadata group.")
+                                "Adds a metaserver to every metadata group.")
                         .does(cluster::addMetaserver),
                 route(
                                 "RemoveMetaserver",
                                 "DELETE metaservers/{node}",
                                 OPERATIONS,
-                                "Takes a metaserver out of every metadata group. 409 InUse when a group cannot do without it.")
+                                "Removes a metaserver from every metadata group. 409 InUse when a group cannot do without it.")
                         .does(cluster::removeMetaserver));
     }
 
@@ -103,13 +111,13 @@ public final class ClusterRoutes {
                                 "ListJoinTokens",
                                 "GET tokens",
                                 READ_ONLY,
-                                "The join tokens, without their secrets. Those that expired go when the next one is made.")
+                                "Lists the join tokens without their secrets. Expired ones are removed when the next token is created.")
                         .lists(ClusterJson.ListedToken.class, tokens::list),
                 route(
                                 "CreateJoinToken",
                                 "POST tokens",
                                 FULL,
-                                "Makes a token with which one node may join, and shows it this once. 409 OneProcess in a store of one process.")
+                                "Creates a join token for one node, and shows it once. 409 OneProcess in a single-node deployment.")
                         .body(
                                 Field.name("role", "gateway, metaserver or dataserver.")
                                         .needed(),
@@ -126,13 +134,13 @@ public final class ClusterRoutes {
 
     private static List<Route> disks(DiskOperations disks, OrphanOperations orphans) {
         return List.of(
-                route("ListDisks", "GET disks", READ_ONLY, "The disks.")
+                route("ListDisks", "GET disks", READ_ONLY, "Lists the disks.")
                         .lists(DiskOperations.ListedDisk.class, disks::list),
                 route(
                                 "ReplaceDisk",
                                 "POST disks/{disk}/replace",
                                 OPERATIONS,
-                                "Declares a disk lost for good, so that what is at its path may become a new one. 409 DiskInUse unless it has failed or its node is down.")
+                                "Declares a disk permanently lost, so that a new disk can take its path. 409 DiskInUse unless it has failed or its node is down.")
                         .does(disks::replace),
                 route(
                                 "AdoptDisk",
@@ -146,19 +154,19 @@ public final class ClusterRoutes {
                                 "RemoveDisk",
                                 "DELETE disks/{disk}",
                                 OPERATIONS,
-                                "Forgets a disk. 409 InUse while a volume has a member there.")
+                                "Removes a disk from the cluster map. 409 InUse while a volume has a member there.")
                         .does(disks::remove),
                 route(
                                 "ListOrphans",
                                 "GET orphans",
                                 READ_ONLY,
-                                "Chunks that no metadata name, and that stay until an operator decides.")
+                                "Lists the orphan chunks that await an operator's decision.")
                         .lists(OrphanOperations.ListedOrphans.class, orphans::list),
                 route(
                                 "DeleteOrphans",
                                 "DELETE orphans/{disk}",
                                 OPERATIONS,
-                                "Has the orphans of a disk deleted within seconds. 409 OlderThanMetadata for those that the metadata cannot know of.")
+                                "Deletes the orphans of a disk within seconds. 409 OlderThanMetadata if they are older than the metadata.")
                         .does(orphans::delete));
     }
 
@@ -176,7 +184,7 @@ public final class ClusterRoutes {
             Field.name("node", "The metaserver that writes it.")
         };
         return List.of(
-                route("GetBackup", "GET backup", READ_ONLY, "The last backup that was begun.")
+                route("GetBackup", "GET backup", READ_ONLY, "Shows the most recently started backup.")
                         .answers(BackupOperations.ListedBackup.class, backups::get),
                 route(
                                 "CreateBackup",
@@ -184,26 +192,25 @@ public final class ClusterRoutes {
                                 FULL,
                                 "Begins a backup of the metadata. 409 BackupRunning while another is under way.")
                         .body(order)
-                        .body(Field.flag(
-                                "takeOver", "Goes on with the backups of the store as it was before a restore."))
+                        .body(Field.flag("takeOver", "Takes over the backup target after a restore."))
                         .lenient()
                         .answers(BackupOperations.ListedBackup.class, backups::create),
                 route(
                                 "GetBackupSchedule",
                                 "GET backup/schedule",
                                 READ_ONLY,
-                                "The schedule of backups. 404 NoSuchSchedule without one.")
+                                "Shows the backup schedule. 404 NoSuchSchedule without one.")
                         .answers(BackupOperations.ListedSchedule.class, backups::getSchedule),
-                route("PutBackupSchedule", "PUT backup/schedule", FULL, "Replaces the schedule of backups.")
+                route("PutBackupSchedule", "PUT backup/schedule", FULL, "Replaces the backup schedule.")
                         .body(order)
                         .body(
                                 Field.name("every", "The time between two backups, such as 6h.")
                                         .needed(),
-                                Field.count("last", "Keeps so many backups."),
-                                Field.count("days", "Keeps the backups of so many days."))
+                                Field.count("last", "The number of backups to keep."),
+                                Field.count("days", "The number of days for which backups are kept."))
                         .lenient()
                         .answers(BackupOperations.ListedSchedule.class, backups::putSchedule),
-                route("DeleteBackupSchedule", "DELETE backup/schedule", FULL, "Ends the schedule of backups.")
+                route("DeleteBackupSchedule", "DELETE backup/schedule", FULL, "Removes the backup schedule.")
                         .does(backups::deleteSchedule));
     }
 
@@ -213,20 +220,16 @@ public final class ClusterRoutes {
                                 "GetUpgrade",
                                 "GET upgrade",
                                 READ_ONLY,
-                                "The version of the cluster, and the versions that its nodes know.")
+                                "Shows the cluster version, and the versions that the nodes support.")
                         .answers(UpgradeOperations.UpgradeStatus.class, upgrades::status),
-                route(
-                                "CheckUpgrade",
-                                "GET upgrade/check",
-                                READ_ONLY,
-                                "What would stand in the way of a rolling upgrade.")
+                route("CheckUpgrade", "GET upgrade/check", READ_ONLY, "Lists the obstacles to a rolling upgrade.")
                         .answers(UpgradeOperations.UpgradeCheck.class, upgrades::check),
                 route(
                                 "FinishUpgrade",
                                 "POST upgrade/finish",
                                 OPERATIONS,
-                                "Takes the cluster to the newest version, for good. 409 UpgradeUnfinished while a node is away or does not know it.")
-                        .body(Field.flag("ignoreAway", "Goes on without dataservers that are away."))
+                                "Raises the cluster version permanently. 409 UpgradeUnfinished while a node is away or does not know it.")
+                        .body(Field.flag("ignoreAway", "Proceeds without absent dataservers."))
                         .answers(UpgradeOperations.UpgradeStatus.class, upgrades::finish));
     }
 }

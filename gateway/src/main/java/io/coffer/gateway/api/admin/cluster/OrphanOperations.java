@@ -34,7 +34,7 @@ final class OrphanOperations {
             String path,
             @Meaning("MANY, RESTORED or OLDER.") String reason,
 
-            @Meaning("HELD, or ALLOWED from an operator's word until they are deleted, within seconds.")
+            @Meaning("HELD, or ALLOWED from an operator's approval until they are deleted, within seconds.")
             String state,
 
             long chunks,

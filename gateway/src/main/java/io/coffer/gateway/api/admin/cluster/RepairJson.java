@@ -23,7 +23,7 @@ record RepairJson(
         int volumes,
         @Meaning("Volumes that have all their copies.") int whole,
 
-        @Meaning("Volumes that lack copies and take writes all the same.")
+        @Meaning("Volumes that lack copies but still accept writes.")
         int degraded,
 
         @Meaning("Volumes that take no writes, and can be read.")
@@ -35,7 +35,7 @@ record RepairJson(
         @Meaning("Volumes with more members in one failure domain than their rule allows.")
         int crowded,
 
-        @Meaning("Members that lack something.") int membersBehind,
+        @Meaning("Members that lack data.") int membersBehind,
 
         @Meaning("Members whose node or disk isn't expected back.")
         int membersGone,
@@ -56,7 +56,7 @@ record RepairJson(
         @Meaning("The volumes by how many members they can still lose, the most exposed first.")
         List<Exposed> exposure,
 
-        @Meaning("Those that wait for something, of the most exposed volumes first.")
+        @Meaning("The members that await repair, most exposed volumes first.")
         List<UnsettledSlot> members,
 
         @Meaning("How many of them the list leaves out.") int moreMembers) {
@@ -71,17 +71,18 @@ record RepairJson(
             int index,
             int spare,
             String state,
-            @Meaning("Where the slot is now.") String node,
+            @Meaning("The node that holds the member now.") String node,
             String diskId,
             String path,
 
-            @Meaning("Where it was before, while what it had there is still read; else empty.")
+            @Meaning("Its previous node, while that is still being read; otherwise empty.")
             String from,
 
-            @Meaning("From when on it may miss chunks; empty when it has them all, or starts from nothing.")
+            @Meaning("The time since which it may lack chunks; empty if it is complete, or starts from nothing.")
             String behindSince,
 
-            @Meaning("Since then; -1 where it is empty.") long behindSeconds) {
+            @Meaning("The age of behindSince; -1 if that is empty.")
+            long behindSeconds) {
         static UnsettledSlot of(ClusterMap map, UnsettledMember unsettled, long nowMillis) {
             Member member = unsettled.member();
             Member.Location previous = member.previous();

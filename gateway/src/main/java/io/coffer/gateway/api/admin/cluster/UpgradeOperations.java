@@ -42,7 +42,7 @@ final class UpgradeOperations {
     }
 
     record UpgradeStatus(
-            @Meaning("Of the cluster.") int version,
+            @Meaning("The cluster version.") int version,
 
             @Meaning("The newest version that any node knows.")
             int newest,
@@ -50,7 +50,7 @@ final class UpgradeOperations {
             @Meaning("Whether the cluster has the newest version.")
             boolean finished,
 
-            @Meaning("What keeps the cluster from the newest.")
+            @Meaning("The obstacles to reaching the newest version.")
             List<String> waitsFor,
 
             List<UpgradedNode> nodes) {}
@@ -67,10 +67,10 @@ final class UpgradeOperations {
     record UpgradeCheck(
             boolean ready,
 
-            @Meaning("A sentence for each thing that would stand in the way.")
-            List<String> obstacles,
+            @Meaning("A sentence for each obstacle.") List<String> obstacles,
 
-            @Meaning("They leave the cluster ready.") List<String> warnings) {}
+            @Meaning("Remarks that do not block the upgrade.")
+            List<String> warnings) {}
 
     UpgradeStatus status(AdminRequest request) throws RefusedException, RequestException {
         return status();

@@ -59,7 +59,7 @@ final class VerifyOperations {
             long affectedRuns,
             long affectedBytes,
 
-            @Meaning("Of the worst extent's bytes in the object.")
+            @Meaning("The offset of the worst extent in the object.")
             long offset,
 
             ExtentHealth worstExtent) {

@@ -33,39 +33,39 @@ public final class DeliveryRoutes {
     }
 
     private static List<Route> host(HostOperations hosts, Downloads downloads) {
-        Field key = Field.name("key", "Of the object.").needed();
+        Field key = Field.name("key", "The key of the object.").needed();
         return List.of(
                 route(
                                 "GetDelivery",
                                 "GET buckets/{bucket}/delivery",
                                 READ_ONLY.orOwn(SEE),
-                                "To whom the bucket's delivery host is open, and its address.")
+                                "Shows the audience and the address of the bucket's delivery host.")
                         .answers(HostOperations.Delivery.class, hosts::show),
                 route(
                                 "PutDeliveryPolicy",
                                 "PUT buckets/{bucket}/policy/{policy}",
                                 FULL.orOwn(MANAGE),
-                                "Opens the bucket's delivery host to everybody (public), to signed links (signed), or to nobody (off).")
+                                "Opens the bucket's delivery host to everyone (public) or to signed links (signed), or closes it (off).")
                         .answers(HostOperations.Delivery.class, hosts::setPolicy),
                 route(
                                 "GetDeliveryAddress",
                                 "GET buckets/{bucket}/delivery/address",
                                 READ_ONLY.orOwn(READ),
-                                "The address of an object at its delivery host. 409 NoDeliveryAddress where none is configured.")
+                                "Shows the URL of an object at its delivery host. 409 NoDeliveryAddress where none is configured.")
                         .query(key)
                         .answers(HostOperations.ObjectAddress.class, hosts::address),
                 route(
                                 "PurgeDeliveryCache",
                                 "POST buckets/{bucket}/delivery/purge",
                                 OPERATIONS.orOwn(MANAGE),
-                                "Makes every gateway drop the bucket's objects from its cache.")
-                        .body(Field.name("prefix", "Only the keys that begin so."))
+                                "Purges the bucket's objects from the cache of every gateway.")
+                        .body(Field.name("prefix", "Only the keys that begin with this prefix."))
                         .does(hosts::purge),
                 route(
                                 "DownloadObject",
                                 "GET buckets/{bucket}/object",
                                 FULL.orOwn(READ),
-                                "The bytes of an object, or a range of them, also where S3 does not give them. Every download is audited.")
+                                "Downloads an object or a range, even if S3 downloads are disabled. Every download is audited.")
                         .query(key, Field.name("versionId", "Default: the current version."))
                         .downloads(downloads::open));
     }
@@ -76,7 +76,7 @@ public final class DeliveryRoutes {
                                 "CreateDeliveryLink",
                                 "POST buckets/{bucket}/delivery/links",
                                 FULL.orOwn(READ),
-                                "Makes a link to an object or a folder that the caller may read all of. Its address is shown this once. 409 DeliveryOff.")
+                                "Creates a link to an object or a folder, and shows its URL once. The caller must be allowed to read all of it. 409 DeliveryOff if delivery is off.")
                         .body(
                                 Field.name("key", "The object. Give this or prefix."),
                                 Field.name("prefix", "The folder, or / for the whole bucket."),
@@ -84,7 +84,7 @@ public final class DeliveryRoutes {
                                         "expires",
                                         "A time, a day or a duration, at most ten years from now. Default: 7d."),
                                 Field.name("address", "The address or range of addresses that may use it."),
-                                Field.text("password", "What visitors must type, 8 to 128 characters."),
+                                Field.text("password", "The password for visitors, 8 to 128 characters."),
                                 Field.flag(
                                         "shared",
                                         "Lets CDNs and other shared caches keep the answers, at most until the link ends."))
@@ -93,14 +93,14 @@ public final class DeliveryRoutes {
                                 "ListDeliveryLinks",
                                 "GET buckets/{bucket}/delivery/links",
                                 READ_ONLY.orOwn(SEE),
-                                "The links that have not ended, without their secrets. Without the permission, those that the caller made.")
+                                "Lists the unexpired links without their secrets. A caller without the permission sees only its own.")
                         .paged()
                         .lists(LinkOperations.ShownLink.class, links::list),
                 route(
                                 "RevokeDeliveryLink",
                                 "DELETE buckets/{bucket}/delivery/links/{link}",
                                 FULL.orOwn(MANAGE),
-                                "Ends a link, given by its id, within a second. Its maker needs no permission for that.")
+                                "Revokes a link by its id within a second. Its creator needs no permission.")
                         .does(links::revoke));
     }
 
@@ -110,19 +110,19 @@ public final class DeliveryRoutes {
                                 "CreateDeliveryKey",
                                 "POST buckets/{bucket}/delivery/keys",
                                 FULL.orOwn(MANAGE),
-                                "Makes a key with which an application signs links. The caller must be allowed to read the whole bucket. The secret is shown this once.")
+                                "Creates a key with which an application signs links. The caller must be allowed to read the whole bucket. The secret is shown once.")
                         .answers(SigningKeyOperations.MadeSigningKey.class, keys::create),
                 route(
                                 "ListDeliveryKeys",
                                 "GET buckets/{bucket}/delivery/keys",
                                 READ_ONLY.orOwn(SEE),
-                                "The bucket's signing keys, without their secrets.")
+                                "Lists the bucket's signing keys, without their secrets.")
                         .lists(SigningKeyOperations.ShownSigningKey.class, keys::list),
                 route(
                                 "DeleteDeliveryKey",
                                 "DELETE buckets/{bucket}/delivery/keys/{signingKey}",
                                 FULL.orOwn(MANAGE),
-                                "Ends a signing key, given by its id, and all links that it signed, within a second.")
+                                "Deletes a signing key by its id, which revokes its links within a second.")
                         .does(keys::delete));
     }
 }

@@ -36,10 +36,10 @@ final class HostOperations {
     record Delivery(
             String bucket,
 
-            @Meaning("The switch delivery.policy: off, signed or public.")
+            @Meaning("The profile setting delivery.policy: off, signed or public.")
             String policy,
 
-            @Meaning("The policy that is in force, which another setting may make stricter.")
+            @Meaning("The policy in effect, which another setting may make stricter.")
             String effectivePolicy,
 
             @Meaning("Which setting makes the two differ; empty if they do not.")

@@ -79,12 +79,12 @@ final class LinkOperations {
     record MadeLink(
             String id,
 
-            @Meaning("What is given to others. It is not shown again.")
+            @Meaning("The URL of the link. It is not shown again.")
             String url,
 
             String expires,
 
-            @Meaning("What the maker should know; mostly empty.")
+            @Meaning("A remark for the link's creator; usually empty.")
             String note) {
         @Override
         public String toString() {

@@ -26,16 +26,16 @@ public final class HostRoutes {
                                 "ListRegions",
                                 "GET regions",
                                 READ_ONLY,
-                                "The regions that the configuration names, and where their data lie.")
+                                "Lists the configured regions, and the sites that hold their data.")
                         .lists(RegionOperations.ListedRegion.class, new RegionOperations(parts)::list),
-                route("ListDomains", "GET domains", READ_ONLY, "The own domains of sites, by name.")
+                route("ListDomains", "GET domains", READ_ONLY, "Lists the custom domains by name.")
                         .paged()
                         .lists(DomainOperations.ListedDomain.class, domains::list),
                 route(
                                 "AddDomain",
                                 "POST domains",
                                 FULL,
-                                "Gives a host name to a bucket. 409 DomainTaken if a bucket or the store itself has it.")
+                                "Assigns a custom domain to a bucket. 409 DomainTaken if a bucket or the store itself has it.")
                         .body(
                                 Field.name("name", "Such as www.example.com.").needed(),
                                 Field.name("bucket", "The bucket that it serves.")
@@ -44,13 +44,13 @@ public final class HostRoutes {
                                 certificate,
                                 key)
                         .answers(DomainOperations.ListedDomain.class, domains::add),
-                route("GetDomain", "GET domains/{domain}", READ_ONLY, "One domain.")
+                route("GetDomain", "GET domains/{domain}", READ_ONLY, "Shows a domain.")
                         .answers(DomainOperations.ListedDomain.class, domains::show),
                 route(
                                 "RemoveDomain",
                                 "DELETE domains/{domain}",
                                 FULL,
-                                "Takes a domain from its bucket, and erases its certificate.")
+                                "Removes a domain from its bucket, and erases its certificate.")
                         .does(domains::remove),
                 route(
                                 "PutDomainCertificate",

@@ -1,4 +1,4 @@
-/** The admin routes for regions and for the own domains of sites. */
+/** The admin routes for regions and custom domains. */
 @NullMarked
 package io.coffer.gateway.api.admin.host;
 

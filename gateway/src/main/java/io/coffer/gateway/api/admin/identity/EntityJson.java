@@ -48,7 +48,7 @@ final class EntityJson {
             OperatorRole operator,
             boolean hasPassword,
 
-            @Meaning("Who it is in a directory or at an identity provider; empty for a user that was made here.")
+            @Meaning("Its identity in a directory or at an identity provider; empty for a local user.")
             String origin,
 
             String created,

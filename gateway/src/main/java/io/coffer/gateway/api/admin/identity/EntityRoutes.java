@@ -23,7 +23,7 @@ final class EntityRoutes {
     private static final Field NAME =
             Field.name("name", "Unique in the account, without regard to case.").needed();
     private static final Field PATH = Field.name("path", "Part of its ARN. Default: /");
-    private static final Field DESCRIPTION = Field.text("description", "For people.");
+    private static final Field DESCRIPTION = Field.text("description", "A text for human readers.");
 
     private EntityRoutes() {}
 
@@ -45,7 +45,7 @@ final class EntityRoutes {
     private static List<Route> users(UserOperations users) {
         String user = IN + "users/{user}";
         return List.of(
-                route("ListUsers", "GET" + IN + "users", READ_ONLY.orOwn("iam:ListUsers"), "The users, by name.")
+                route("ListUsers", "GET" + IN + "users", READ_ONLY.orOwn("iam:ListUsers"), "Lists the users by name.")
                         .paged()
                         .query(Field.flag("operators", "Only those with an operator's role."))
                         .lists(EntityJson.ListedUser.class, users::list),
@@ -53,14 +53,14 @@ final class EntityRoutes {
                                 "CreateUser",
                                 "POST" + IN + "users",
                                 FULL.orOwn("iam:CreateUser"),
-                                "Makes a user, which has no rights yet.")
+                                "Creates a user without any permissions.")
                         .body(NAME, PATH, DESCRIPTION)
                         .answers(EntityJson.ListedUser.class, users::create),
                 route(
                                 "GetUser",
                                 "GET" + user,
                                 READ_ONLY.orOwn("iam:GetUser"),
-                                "One user, with the names of its groups and policies.")
+                                "Shows a user with the names of its groups and policies.")
                         .answers(EntityJson.ShownUser.class, users::show),
                 route(
                                 "DisableUser",
@@ -68,7 +68,7 @@ final class EntityRoutes {
                                 FULL.orOwn("iam:UpdateUser"),
                                 "Refuses its keys, sessions and password within two seconds.")
                         .does(users::disable),
-                route("EnableUser", "POST" + user + "/enable", FULL.orOwn("iam:UpdateUser"), "Takes them again.")
+                route("EnableUser", "POST" + user + "/enable", FULL.orOwn("iam:UpdateUser"), "Enables a user.")
                         .does(users::enable),
                 route(
                                 "DeleteUser",
@@ -83,7 +83,7 @@ final class EntityRoutes {
                                 FULL.orOwn("iam:UpdateLoginProfile"),
                                 "Sets the password of a user.")
                         .body(
-                                Field.text("password", "The new one.").needed(),
+                                Field.text("password", "The new password.").needed(),
                                 Field.text(
                                         "oldPassword",
                                         "With it, users change their own password and need no policy for that."))
@@ -92,7 +92,7 @@ final class EntityRoutes {
                                 "DeletePassword",
                                 "DELETE" + user + "/password",
                                 FULL.orOwn("iam:DeleteLoginProfile"),
-                                "Takes the password away.")
+                                "Removes the password of a user.")
                         .does(users::removePassword),
                 route(
                                 "PutOperatorRole",
@@ -106,7 +106,7 @@ final class EntityRoutes {
                                 "RevokeUserSessions",
                                 "POST" + user + "/revoke-sessions",
                                 FULL.orOwn("iam:UpdateUser"),
-                                "Ends all sessions that a user has now.")
+                                "Ends all current sessions of a user.")
                         .does(users::revokeSessions),
                 route(
                                 "RebindUsers",
@@ -122,17 +122,21 @@ final class EntityRoutes {
     private static List<Route> groups(GroupOperations groups) {
         String group = IN + "groups/{group}";
         return List.of(
-                route("ListGroups", "GET" + IN + "groups", READ_ONLY.orOwn("iam:ListGroups"), "The groups, by name.")
+                route(
+                                "ListGroups",
+                                "GET" + IN + "groups",
+                                READ_ONLY.orOwn("iam:ListGroups"),
+                                "Lists the groups by name.")
                         .paged()
                         .lists(EntityJson.ListedUserGroup.class, groups::list),
-                route("CreateGroup", "POST" + IN + "groups", FULL.orOwn("iam:CreateGroup"), "Makes a group.")
+                route("CreateGroup", "POST" + IN + "groups", FULL.orOwn("iam:CreateGroup"), "Creates a group.")
                         .body(NAME, PATH, DESCRIPTION)
                         .answers(EntityJson.ListedUserGroup.class, groups::create),
                 route(
                                 "GetGroup",
                                 "GET" + group,
                                 READ_ONLY.orOwn("iam:GetGroup"),
-                                "One group, with the names of its policies.")
+                                "Shows a group with the names of its policies.")
                         .answers(EntityJson.ShownGroup.class, groups::show),
                 route(
                                 "DeleteGroup",
@@ -144,35 +148,37 @@ final class EntityRoutes {
                                 "ListGroupMembers",
                                 "GET" + group + "/members",
                                 READ_ONLY.orOwn("iam:GetGroup"),
-                                "The members of a group.")
+                                "Lists the members of a group.")
                         .paged()
                         .lists(EntityJson.ListedUser.class, groups::members),
                 route(
                                 "AddUserToGroup",
                                 "PUT" + group + "/members/{user}",
                                 FULL.orOwn("iam:AddUserToGroup"),
-                                "Makes a user a member.")
+                                "Adds a user to a group.")
                         .does(groups::add),
                 route(
                                 "RemoveUserFromGroup",
                                 "DELETE" + group + "/members/{user}",
                                 FULL.orOwn("iam:RemoveUserFromGroup"),
-                                "Takes a user out of a group.")
+                                "Removes a user from a group.")
                         .does(groups::remove));
     }
 
     private static List<Route> roles(RoleOperations roles) {
         String role = IN + "roles/{role}";
         return List.of(
-                route("ListRoles", "GET" + IN + "roles", READ_ONLY.orOwn("iam:ListRoles"), "The roles, by name.")
+                route("ListRoles", "GET" + IN + "roles", READ_ONLY.orOwn("iam:ListRoles"), "Lists the roles by name.")
                         .paged()
                         .lists(EntityJson.ListedRole.class, roles::list),
-                route("CreateRole", "POST" + IN + "roles", FULL.orOwn("iam:CreateRole"), "Makes a role.")
+                route("CreateRole", "POST" + IN + "roles", FULL.orOwn("iam:CreateRole"), "Creates a role.")
                         .body(
                                 NAME,
                                 PATH,
                                 DESCRIPTION,
-                                Field.document("trustPolicy", "Says who may assume it.")
+                                Field.document(
+                                                "trustPolicy",
+                                                "The policy that names the principals that may assume the role.")
                                         .needed(),
                                 Field.count("maxSessionSeconds", "Default: 3600."))
                         .answers(EntityJson.ListedRole.class, roles::create),
@@ -180,13 +186,13 @@ final class EntityRoutes {
                                 "GetRole",
                                 "GET" + role,
                                 READ_ONLY.orOwn("iam:GetRole"),
-                                "One role, with its trust policy and the names of its policies.")
+                                "Shows a role with its trust policy and the names of its policies.")
                         .answers(EntityJson.ShownRole.class, roles::show),
                 route(
                                 "RevokeRoleSessions",
                                 "POST" + role + "/revoke-sessions",
                                 FULL.orOwn("iam:UpdateRole"),
-                                "Ends all sessions that a role has now.")
+                                "Ends all current sessions of a role.")
                         .does(roles::revokeSessions),
                 route(
                                 "DeleteRole",
@@ -205,28 +211,29 @@ final class EntityRoutes {
                                 "ListPolicies",
                                 "GET" + IN + "policies",
                                 READ_ONLY.orOwn("iam:ListPolicies"),
-                                "The managed policies, by name.")
+                                "Lists the managed policies by name.")
                         .paged()
-                        .query(Field.flag("builtIn", "Those that every account has, in one page, instead of its own."))
+                        .query(Field.flag(
+                                "builtIn", "Lists the built-in policies, in one page, instead of the account's own."))
                         .lists(EntityJson.ListedPolicy.class, policies::list),
                 route(
                                 "CreatePolicy",
                                 "POST" + IN + "policies",
                                 FULL.orOwn("iam:CreatePolicy"),
-                                "Makes a managed policy.")
+                                "Creates a managed policy.")
                         .body(NAME, PATH, DESCRIPTION, document)
                         .answers(EntityJson.ListedPolicy.class, policies::create),
                 route(
                                 "GetPolicy",
                                 "GET" + policy,
                                 READ_ONLY.orOwn("iam:GetPolicyVersion"),
-                                "One policy, with the document that is in force.")
+                                "Shows a policy with its current document.")
                         .answers(EntityJson.ShownPolicy.class, policies::show),
                 route(
                                 "UpdatePolicy",
                                 "PUT" + policy,
                                 FULL.orOwn("iam:CreatePolicyVersion"),
-                                "Replaces the document that is in force.")
+                                "Replaces the current document of a policy.")
                         .body(document)
                         .does(policies::update),
                 route(
@@ -248,13 +255,13 @@ final class EntityRoutes {
                                 attach,
                                 "PUT" + path,
                                 FULL.orOwn("iam:" + attach),
-                                "Gives a managed policy to a " + kind.word() + ".")
+                                "Attaches a managed policy to a " + kind.word() + ".")
                         .does(request -> policies.attach(request, type)),
                 route(
                                 detach,
                                 "DELETE" + path,
                                 FULL.orOwn("iam:" + detach),
-                                "Takes a managed policy from a " + kind.word() + ".")
+                                "Detaches a managed policy from a " + kind.word() + ".")
                         .does(request -> policies.detach(request, type)));
     }
 }

@@ -36,35 +36,39 @@ public final class IdentityRoutes {
 
     private static List<Route> rights(RightsOperations rights) {
         return List.of(
-                route("WhoAmI", "GET whoami", SIGNED, "Whose key has signed the request.")
+                route("WhoAmI", "GET whoami", SIGNED, "Identifies the owner of the signing key.")
                         .answers(RightsOperations.Sender.class, rights::whoami),
                 route(
                                 "Explain",
                                 "POST explain",
                                 READ_ONLY.orOwn("iam:SimulatePrincipalPolicy"),
-                                "Whether a request would be allowed, and which policy decides that.  Users may ask about themselves and their keys.")
+                                "Shows whether a request would be allowed, and the deciding policy. Users may ask about themselves and their keys.")
                         .changingNothing()
                         .body(
                                 Field.name("action", "Such as s3:GetObject.").needed(),
                                 Field.name("resource", "An ARN, BUCKET, BUCKET/KEY, or *.")
                                         .needed(),
-                                Field.text("accessKey", "Who asks: the holder of this key. Default: the caller."),
-                                Field.name("account", "Who asks: this account, or its user or role."),
-                                Field.name("user", "Who asks: this user."),
-                                Field.name("role", "Who asks: a session of this role."),
+                                Field.text(
+                                        "accessKey",
+                                        "Evaluates the request for the holder of this key. Default: the caller."),
+                                Field.name("account", "Evaluates the request for this account, or its user or role."),
+                                Field.name("user", "Evaluates the request for this user."),
+                                Field.name("role", "Evaluates the request for a session of this role."),
                                 Field.texts("context", "Values for conditions by their keys, such as aws:SourceIp."))
                         .answers(RightsOperations.Explanation.class, rights::explain));
     }
 
     private static List<Route> tenants(TenantOperations tenants) {
         return List.of(
-                route("ListTenants", "GET tenants", SEE, "The tenants, by name.")
+                route("ListTenants", "GET tenants", SEE, "Lists the tenants by name.")
                         .paged()
                         .lists(TenantOperations.ListedTenant.class, tenants::list),
-                route("CreateTenant", "POST tenants", FULL, "Makes a tenant.")
-                        .body(Field.name("name", "Of the tenant.").needed(), Field.text("description", "For people."))
+                route("CreateTenant", "POST tenants", FULL, "Creates a tenant.")
+                        .body(
+                                Field.name("name", "The name of the tenant.").needed(),
+                                Field.text("description", "A text for human readers."))
                         .answers(TenantOperations.ListedTenant.class, tenants::create),
-                route("GetTenant", "GET tenants/{tenant}", SEE, "One tenant.")
+                route("GetTenant", "GET tenants/{tenant}", SEE, "Shows a tenant.")
                         .answers(TenantOperations.ListedTenant.class, tenants::show),
                 route(
                                 "DisableTenant",
@@ -72,7 +76,7 @@ public final class IdentityRoutes {
                                 FULL,
                                 "Refuses all keys of its accounts, and closes their buckets to everybody, within two seconds.")
                         .does(tenants::disable),
-                route("EnableTenant", "POST tenants/{tenant}/enable", FULL, "Takes their keys again.")
+                route("EnableTenant", "POST tenants/{tenant}/enable", FULL, "Enables a tenant.")
                         .does(tenants::enable),
                 route(
                                 "DeleteTenant",
@@ -88,7 +92,7 @@ public final class IdentityRoutes {
                                 "ListAccounts",
                                 "GET accounts",
                                 SEE,
-                                "The accounts, by name. Without limit and after they all come in one page.")
+                                "Lists the accounts by name. Without limit and after, there is only one page.")
                         .paged()
                         .query(Field.name("tenant", "Only the accounts of this tenant."))
                         .lists(AccountJson.ListedAccount.class, accounts::list),
@@ -96,15 +100,15 @@ public final class IdentityRoutes {
                                 "CreateAccount",
                                 "POST accounts",
                                 MANAGE,
-                                "Makes an account. 409 AccountExists if any tenant has one of that name.")
+                                "Creates an account. 409 AccountExists if any tenant has one of that name.")
                         .body(
                                 Field.name("name", "1 to 64 letters, digits and _.@+-")
                                         .needed(),
-                                Field.text("email", "For people, and for grants by e-mail address."),
+                                Field.text("email", "An e-mail address, by which grants can name the account."),
                                 Field.name("tenant", "Default: none, or that of a tenant's administrator."))
                         .lenient()
                         .answers(AccountJson.CreatedAccount.class, accounts::create),
-                route("GetAccount", "GET accounts/{account}", SEE, "One account.")
+                route("GetAccount", "GET accounts/{account}", SEE, "Shows an account.")
                         .answers(AccountJson.ListedAccount.class, accounts::show),
                 route(
                                 "DisableAccount",
@@ -116,7 +120,7 @@ public final class IdentityRoutes {
                                 "EnableAccount",
                                 "POST accounts/{account}/enable",
                                 MANAGE,
-                                "Takes its keys again. 403 for a tenant's administrator if an operator has disabled the account.")
+                                "Enables an account. 403 for a tenant's administrator if an operator has disabled the account.")
                         .does(accounts::enable),
                 route(
                                 "MoveAccount",
@@ -142,13 +146,13 @@ public final class IdentityRoutes {
                                 "GetAccountBlock",
                                 "GET" + block,
                                 SEE,
-                                "What an account forbids of grants to the public, in all of its buckets.")
+                                "Shows the public-access block of an account, which covers all its buckets.")
                         .answers(AccountJson.AccountBlock.class, blocks::get),
                 route(
                                 "PutAccountBlock",
                                 "PUT" + block,
                                 MANAGE,
-                                "Sets what an account forbids, in force within a second. What is not named is false.")
+                                "Sets the public-access block of an account within a second. Omitted flags are false.")
                         .body(
                                 Field.flag("blockPublicAcls", "As in S3."),
                                 Field.flag("ignorePublicAcls", "As in S3."),
@@ -156,19 +160,19 @@ public final class IdentityRoutes {
                                 Field.flag("restrictPublicBuckets", "As in S3."))
                         .lenient()
                         .does(blocks::put),
-                route("DeleteAccountBlock", "DELETE" + block, MANAGE, "Lets an account forbid nothing.")
+                route("DeleteAccountBlock", "DELETE" + block, MANAGE, "Removes the public-access block of an account.")
                         .does(blocks::delete),
                 route(
                                 "GetAccountOwnership",
                                 "GET accounts/{account}/ownership",
                                 SEE,
-                                "The object ownership of an account's new buckets.")
+                                "Shows the object ownership of an account's new buckets.")
                         .answers(AccountOwnershipOperations.AccountOwnership.class, ownerships::get),
                 route(
                                 "PutAccountOwnership",
                                 "PUT accounts/{account}/ownership",
                                 MANAGE,
-                                "Sets the object ownership of new buckets for which the account names none.")
+                                "Sets the default object ownership of an account's new buckets.")
                         .body(Field.name(
                                         "ownership",
                                         "ObjectWriter, BucketOwnerPreferred, BucketOwnerEnforced, or default for the gateways' s3.ownership.")
@@ -180,8 +184,8 @@ public final class IdentityRoutes {
     private static List<Route> keys(KeyOperations keys, KeyLists lists) {
         Field account = Field.name("account", "Only the keys of this account.");
         Field[] settings = {
-            Field.name("name", "For people."),
-            Field.text("description", "For people."),
+            Field.name("name", "A text for human readers."),
+            Field.text("description", "A text for human readers."),
             Field.document("policy", "Limits the key to what this policy allows."),
             Field.name("expires", "A time such as 2030-01-31T12:00:00Z, a day, or a duration such as 90d.")
         };
@@ -192,7 +196,7 @@ public final class IdentityRoutes {
                                 "ListAccessKeys",
                                 "GET keys",
                                 see,
-                                "The keys that the caller may see. Without user, users, limit and after, the accounts' own keys all come in one page.")
+                                "Lists the keys that the caller may see. Without user, users, limit and after, the accounts' own keys all come in one page.")
                         .paged()
                         .query(
                                 account,
@@ -203,52 +207,52 @@ public final class IdentityRoutes {
                                 "CreateAccessKey",
                                 "POST keys",
                                 FULL.orOwn("iam:CreateAccessKey"),
-                                "Makes a key, and shows its secret this once.")
+                                "Creates a key, and shows its secret once.")
                         .body(
-                                Field.name("account", "Whose key it is.").needed(),
+                                Field.name("account", "The account that owns the key.")
+                                        .needed(),
                                 Field.name(
                                         "user",
                                         "A user of that account. Default: the account itself, with all its rights."))
                         .body(settings)
                         .lenient()
                         .answers(KeyJson.CreatedKey.class, keys::create),
-                route("GetAccessKey", "GET keys/{accessKey}", see, "One key, with its last use.")
+                route("GetAccessKey", "GET keys/{accessKey}", see, "Shows a key with its last use.")
                         .answers(KeyJson.ListedKey.class, keys::show),
                 route(
                                 "UpdateAccessKey",
                                 "PATCH keys/{accessKey}",
                                 update,
-                                "Changes what is named, and nothing else. An empty text removes it.")
+                                "Changes only the given fields of a key. An empty string clears a field.")
                         .body(settings)
                         .answers(KeyJson.ListedKey.class, keys::update),
                 route(
                                 "RotateAccessKey",
                                 "POST keys/{accessKey}/rotate",
                                 update,
-                                "Gives a key a new secret, and shows it this once. For the key of another, it also takes iam:CreateAccessKey.")
+                                "Gives a key a new secret, and shows it once. Another user's key also requires iam:CreateAccessKey.")
                         .body(Field.name(
-                                "overlap",
-                                "How long the old secret goes on working, such as 1h. Default: it ends now."))
+                                "overlap", "How long the old secret stays valid, such as 1h. Default: it ends now."))
                         .answers(KeyJson.CreatedKey.class, keys::rotate),
                 route(
                                 "DisableAccessKey",
                                 "POST keys/{accessKey}/disable",
                                 update,
-                                "Refuses a key within two seconds. 409 KeyInUse for the key that signs.")
+                                "Refuses a key within two seconds. 409 KeyInUse for the signing key.")
                         .does(keys::disable),
-                route("EnableAccessKey", "POST keys/{accessKey}/enable", update, "Takes a key again.")
+                route("EnableAccessKey", "POST keys/{accessKey}/enable", update, "Enables a key.")
                         .does(keys::enable),
                 route(
                                 "DeleteAccessKey",
                                 "DELETE keys/{accessKey}",
                                 FULL.orOwn("iam:DeleteAccessKey"),
-                                "Deletes a key. 409 KeyInUse for the key that signs.")
+                                "Deletes a key. 409 KeyInUse for the signing key.")
                         .does(keys::delete),
                 route(
                                 "ReportAccessKeys",
                                 "GET key-report",
                                 see,
-                                "The working keys that are unused, old or over-powerful. A page may be empty and have a next.")
+                                "Lists the enabled keys that are unused, old or overprivileged. A page may be empty although more follow.")
                         .paged()
                         .query(
                                 account,

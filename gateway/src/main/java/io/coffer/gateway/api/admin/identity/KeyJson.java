@@ -32,7 +32,10 @@ final class KeyJson {
             String user,
 
             String name,
-            @Meaning("What limits the key.") @Nullable JsonNode policy,
+
+            @Meaning("The policy that limits the key.") @Nullable
+            JsonNode policy,
+
             String expires,
             @Meaning("When it last got a new secret.") String rotated,
 

@@ -89,7 +89,7 @@ final class RightsOperations {
             String principal,
             String action,
             String resource,
-            @Meaning("What was not looked at.") String note) {}
+            @Meaning("The aspects that were not evaluated.") String note) {}
 
     /** @param barred why its requests are refused whatever they ask; empty if they are not */
     private record Subject(Principal who, Rights rights, String barred, String tenant) {}

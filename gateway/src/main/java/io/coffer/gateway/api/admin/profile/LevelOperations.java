@@ -37,11 +37,16 @@ final class LevelOperations {
     }
 
     record LevelSwitches(
-            @Meaning("Of this level; empty for none.") String profile,
-            @Meaning("Those that this level sets by name.") Map<String, String> switches,
-            @Meaning("What holds here.") List<EffectiveSwitch> effective,
+            @Meaning("The profile of this level; empty for none.")
+            String profile,
 
-            @Meaning("What this level asks for and does not get, and what a change has opened or closed.")
+            @Meaning("The individual settings of this level.")
+            Map<String, String> switches,
+
+            @Meaning("The settings in effect at this level.")
+            List<EffectiveSwitch> effective,
+
+            @Meaning("The settings of this level that are overridden, and the effects of a change on access.")
             List<String> notes) {}
 
     record EffectiveSwitch(

@@ -26,7 +26,7 @@ final class ProfileOperations {
             String name,
             int version,
             boolean builtIn,
-            @Meaning("Those that it names.") Map<String, String> switches) {
+            @Meaning("The settings that it includes.") Map<String, String> switches) {
         static ListedProfile of(Profile profile) {
             return new ListedProfile(
                     profile.name(),

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** The routes for profiles and switches. A level is changed by those who stand above it; only a bucket is changed by its own account. */
 public final class ProfileRoutes {
     private static final Field SWITCHES =
-            Field.texts("switches", "Values by the names of their switches, such as {\"s3.checksums\": \"ignore\"}.");
+            Field.texts("switches", "Profile settings by name, such as {\"s3.checksums\": \"ignore\"}.");
 
     private ProfileRoutes() {}
 
@@ -69,19 +69,23 @@ public final class ProfileRoutes {
 
     private static List<Route> definitions(ProfileOperations profiles) {
         return List.of(
-                route("ListSwitches", "GET switches", SIGNED, "All switches, with their values and meanings.")
+                route(
+                                "ListSwitches",
+                                "GET switches",
+                                SIGNED,
+                                "Lists all profile settings (switches) with their values and meanings.")
                         .lists(ProfileOperations.ListedSwitch.class, _ -> ProfileOperations.switches()),
                 route(
                                 "ListProfiles",
                                 "GET profiles",
                                 READ_ONLY.orTenantAdmin(),
-                                "The newest version of each profile that is not retired. A tenant's administrator sees the built-in ones and those that apply to its account.")
+                                "Lists the newest version of each profile that is not retired. A tenant's administrator sees the built-in ones and those that apply to its account.")
                         .lists(ProfileOperations.ListedProfile.class, profiles::list),
                 route(
                                 "GetProfile",
                                 "GET profiles/{profile}",
                                 READ_ONLY.orTenantAdmin(),
-                                "One profile: its newest version, or the one that is named as in nhn@1.")
+                                "Shows the newest version of a profile, or a given one such as nhn@1.")
                         .answers(ProfileOperations.ListedProfile.class, profiles::show),
                 route(
                                 "PutProfile",
@@ -94,7 +98,7 @@ public final class ProfileRoutes {
                                 "RetireProfile",
                                 "DELETE profiles/{profile}",
                                 FULL,
-                                "No level can be given the profile any more. Those that have it keep it.")
+                                "Retires a profile, which prevents new uses and leaves existing ones.")
                         .does(profiles::retire));
     }
 
@@ -105,26 +109,27 @@ public final class ProfileRoutes {
                                 "Get" + level + "Profile",
                                 "GET " + path,
                                 see,
-                                "The profile and switches of " + noun + ", and where each value comes from.")
+                                "Shows the profile and the settings of " + noun + ", with the origin of each value.")
                         .answers(LevelOperations.LevelSwitches.class, operations::show),
                 route(
                                 "Put" + level + "Profile",
                                 "PUT " + path,
                                 change,
-                                "Replaces the profile and all switches that are set for " + noun + ".")
+                                "Replaces the profile and all settings of " + noun + ".")
                         .body(Field.name("profile", "Its name, with or without a version."), SWITCHES)
                         .answers(LevelOperations.LevelSwitches.class, operations::replace),
                 route(
                                 "Patch" + level + "Profile",
                                 "PATCH " + path,
                                 change,
-                                "Changes the profile or some switches of " + noun + ", and leaves the others.")
+                                "Changes the profile or some settings of " + noun + ", and leaves the others.")
                         .body(
                                 Field.name(
                                         "profile",
                                         "Its name, with or without a version. Empty takes the profile away."),
                                 SWITCHES,
-                                Field.name("unset", "Switches that are no longer set here, with commas between them."))
+                                Field.name(
+                                        "unset", "A comma-separated list of the settings to remove from this level."))
                         .answers(LevelOperations.LevelSwitches.class, operations::change));
     }
 }

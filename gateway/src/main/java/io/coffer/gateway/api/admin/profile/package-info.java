@@ -1,5 +1,5 @@
 /**
- * The admin routes for profiles, and for the switches of the cluster, tenants, accounts and buckets.
+ * The admin routes for profiles, and for the profile settings of the cluster, tenants, accounts and buckets.
  *
  * <p>May use: Jackson.
  */

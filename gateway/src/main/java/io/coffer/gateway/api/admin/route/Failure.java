@@ -5,7 +5,7 @@ public record Failure(FailureDetail error) {
     /** What went wrong. */
     public record FailureDetail(
             @Meaning("For programs, such as NoSuchAccount.") String code,
-            @Meaning("For people.") String message,
+            @Meaning("A text for human readers.") String message,
             @Meaning("Finds the request in the logs.") String requestId) {}
 
     public static Failure of(AdminException e, String requestId) {

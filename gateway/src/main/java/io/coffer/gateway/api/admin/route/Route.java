@@ -126,8 +126,8 @@ public record Route(
 
         public Builder paged() {
             return query(
-                    Field.text("after", "The next of the page before."),
-                    Field.count("limit", "The most items of a page, 1 to 1000."));
+                    Field.text("after", "The field next of the previous page."),
+                    Field.count("limit", "The maximum number of items on a page, 1 to 1000."));
         }
 
         public Builder body(Field... members) {

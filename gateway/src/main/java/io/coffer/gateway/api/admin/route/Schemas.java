@@ -67,7 +67,7 @@ final class Schemas {
                 "next",
                 typed("string")
                         .put("nullable", true)
-                        .put("description", "The after of the next page; null on the last."));
+                        .put("description", "The value of after for the next page; null on the last page."));
         return schema;
     }
 

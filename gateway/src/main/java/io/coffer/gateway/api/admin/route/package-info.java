@@ -1,5 +1,5 @@
 /**
- * What the routes of the admin interface are made of, and the OpenAPI document that is derived from them.
+ * The building blocks of admin routes, and the OpenAPI document that is derived from them.
  *
  * <p>May use: Jackson.
  */

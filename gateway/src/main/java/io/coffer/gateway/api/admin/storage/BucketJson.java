@@ -17,7 +17,7 @@ final class BucketJson {
             String bucket,
             String ownerId,
 
-            @Meaning("RUNNING, or LOCKED when nothing but what is locked is left.")
+            @Meaning("RUNNING, or LOCKED when only locked versions remain.")
             String state,
 
             @Meaning("Those that were deleted so far.") long versions,

@@ -28,7 +28,7 @@ public final class StorageRoutes {
 
     private static List<Route> buckets(BucketOperations buckets) {
         Field[] narrowing = {
-            Field.text("prefix", "Only buckets whose names begin so."),
+            Field.text("prefix", "Only buckets whose names begin with this prefix."),
             Field.name("account", "Only the buckets of this account.")
         };
         return List.of(
@@ -36,15 +36,15 @@ public final class StorageRoutes {
                                 "ListBuckets",
                                 "GET buckets",
                                 READ_ONLY.orTenantAdmin(),
-                                "The buckets, by name; for the administrator of a tenant, by account and name.")
+                                "Lists the buckets by name, or for a tenant's administrator by account and name.")
                         .paged()
                         .query(narrowing)
                         .query(
                                 Field.flag(
                                         "misnamed",
-                                        "Only buckets whose names break the rules that are now in force for their owners. A page may be empty before the last."))
+                                        "Only buckets whose names break the rules that now apply to their owners. A page may be empty before the last."))
                         .lists(BucketJson.ListedBucket.class, buckets::list),
-                route("GetUsage", "GET usage", READ_ONLY.orTenantAdmin(), "What each bucket holds.")
+                route("GetUsage", "GET usage", READ_ONLY.orTenantAdmin(), "Lists the usage of each bucket.")
                         .paged()
                         .query(narrowing)
                         .lists(BucketJson.BucketUsage.class, buckets::usage),
@@ -52,15 +52,15 @@ public final class StorageRoutes {
                                 "DeleteBucket",
                                 "DELETE buckets/{bucket}",
                                 FULL.orTenantAdmin(),
-                                "Deletes a bucket of any account. 409 BucketNotEmpty without force. Answers the purge while one is under way.")
+                                "Deletes a bucket of any account. 409 BucketNotEmpty without force. Returns the purge while one is running.")
                         .query(Field.flag(
-                                "force", "Also deletes what is in it, in the background, but for locked versions."))
+                                "force", "Also deletes its contents in the background, except for locked versions."))
                         .mayAnswer(BucketJson.ListedPurge.class, buckets::delete),
                 route(
                                 "ListPurges",
                                 "GET purges",
                                 READ_ONLY.orTenantAdmin(),
-                                "The buckets that are being deleted with all that is in them.")
+                                "Lists the buckets that are being deleted with their contents.")
                         .lists(BucketJson.ListedPurge.class, buckets::purges));
     }
 
@@ -70,7 +70,7 @@ public final class StorageRoutes {
             Field.name("small", "The scheme of small objects."),
             Field.name("smallBelow", "The size below which an object is small."),
             Field.name("across", "The failure domain across which members are spread."),
-            Field.name("sites", "The sites outside which no byte of its objects is stored, with commas between them.")
+            Field.name("sites", "A comma-separated list of the sites that may store its objects.")
         };
         Field account = Field.name("account", "The default of this account, and not of the cluster.");
         return List.of(
@@ -78,21 +78,21 @@ public final class StorageRoutes {
                                 "ListProtectionPolicies",
                                 "GET protection/policies",
                                 READ_ONLY,
-                                "The configured scheme, the defined policies, and the schemes that buckets or defaults have named.")
+                                "Lists the configured scheme, the defined policies, and the schemes that buckets or defaults have named.")
                         .lists(ProtectionOperations.ListedProtection.class, protection::list),
                 route(
                                 "CreateProtectionPolicy",
                                 "POST protection/policies",
                                 OPERATIONS,
-                                "Defines a protection policy. 409 PolicyExists if the name has another definition, 409 ClusterTooSmall with what is missing.")
-                        .body(Field.name("name", "Of the policy.").needed())
+                                "Defines a protection policy. 409 PolicyExists if the name has another definition, 409 ClusterTooSmall with the shortfall.")
+                        .body(Field.name("name", "The name of the policy.").needed())
                         .body(definition)
                         .answers(ProtectionOperations.ListedProtection.class, protection::create),
                 route(
                                 "GetProtectionPolicy",
                                 "GET protection/policies/{policy}",
                                 READ_ONLY,
-                                "One protection policy. Write the + of a scheme as %2B.")
+                                "Shows a protection policy. Write the + of a scheme as %2B.")
                         .answers(ProtectionOperations.ListedProtection.class, protection::show),
                 route(
                                 "DeleteProtectionPolicy",
@@ -104,13 +104,13 @@ public final class StorageRoutes {
                                 "GetProtectionPlan",
                                 "GET protection/policies/{policy}/plan",
                                 READ_ONLY,
-                                "What a protection policy gives in this cluster.")
+                                "Shows the capacity and fault tolerance of a protection policy in this cluster.")
                         .answers(PlanOperations.Plan.class, plans::ofName),
                 route(
                                 "PlanProtection",
                                 "POST protection/plan",
                                 READ_ONLY,
-                                "What a protection policy that is not defined would give.")
+                                "Shows the capacity and fault tolerance of a protection policy without defining it.")
                         .changingNothing()
                         .body(Field.name("name", "It is ignored."))
                         .body(definition)
@@ -119,7 +119,7 @@ public final class StorageRoutes {
                                 "GetDefaultProtection",
                                 "GET protection/default",
                                 READ_ONLY,
-                                "The protection policies of new buckets.")
+                                "Shows the default protection policies of new buckets.")
                         .answers(ProtectionOperations.Defaults.class, protection::defaults),
                 route(
                                 "PutDefaultProtection",
@@ -132,52 +132,60 @@ public final class StorageRoutes {
                                 account)
                         .lenient()
                         .does(protection::setDefault),
-                route("DeleteDefaultProtection", "DELETE protection/default", OPERATIONS, "Takes a default back.")
+                route(
+                                "DeleteDefaultProtection",
+                                "DELETE protection/default",
+                                OPERATIONS,
+                                "Removes a default protection policy.")
                         .query(account)
                         .does(protection::unsetDefault));
     }
 
     private static List<Route> keyStore(MasterKeyOperations keys) {
         return List.of(
-                route("ListMasterKeys", "GET kms/keys", READ_ONLY, "The keys of the key store, without their material.")
+                route(
+                                "ListMasterKeys",
+                                "GET kms/keys",
+                                READ_ONLY,
+                                "Lists the keys of the key store, without their material.")
                         .lists(MasterKeyOperations.ListedMasterKey.class, keys::list),
                 route(
                                 "CreateMasterKey",
                                 "POST kms/keys",
                                 FULL,
-                                "Makes a key in the key store. 409 NoRootKey where none is configured.")
+                                "Creates a key in the key store. 409 NoRootKey where none is configured.")
                         .body(
                                 Field.name("alias", "Another name for it."),
-                                Field.text("description", "For people."),
+                                Field.text("description", "A text for human readers."),
                                 Field.name("account", "Its owner. Default: the caller's account."))
                         .lenient()
                         .answers(MasterKeyOperations.ListedMasterKey.class, keys::create),
-                route("RotateMasterKey", "POST kms/keys/{keyId}/rotate", FULL, "Gives a key another version.")
+                route("RotateMasterKey", "POST kms/keys/{keyId}/rotate", FULL, "Adds a new version to a key.")
                         .answers(MasterKeyOperations.ListedMasterKey.class, keys::rotate),
                 route(
                                 "ShareMasterKey",
                                 "POST kms/keys/{keyId}/share",
                                 FULL,
-                                "Replaces those whom a key serves beside its own account. 409 BuiltInKey for the key of SSE-S3.")
+                                "Replaces the list of other accounts that may use a key. 409 BuiltInKey for the key of SSE-S3.")
                         .body(Field.name(
                                 "users", "Accounts with commas between them, every-account, anybody, or nothing."))
                         .lenient()
                         .answers(MasterKeyOperations.ListedMasterKey.class, keys::share),
-                route("EnableMasterKey", "POST kms/keys/{keyId}/enable", FULL, "Makes a key usable again.")
+                route("EnableMasterKey", "POST kms/keys/{keyId}/enable", FULL, "Enables a key.")
                         .does(keys::enable),
                 route(
                                 "DisableMasterKey",
                                 "POST kms/keys/{keyId}/disable",
                                 FULL,
-                                "Makes what a key has encrypted unreadable within a second. 409 BuiltInKey for built-in keys.")
+                                "Disables a key, which makes its objects unreadable within a second. 409 BuiltInKey for built-in keys.")
                         .does(keys::disable),
                 route(
                                 "RewrapDataKeys",
                                 "POST kms/keys/{keyId}/rewrap",
                                 FULL,
-                                "Begins to wrap the data keys of earlier versions anew. 400 for a key that is disabled or has one version.")
+                                "Starts to rewrap the data keys that use earlier versions of a key. 400 for a key that is disabled or has one version.")
                         .answers(MasterKeyOperations.Rewrap.class, keys::rewrapData),
-                route("ListRewraps", "GET kms/rewraps", READ_ONLY, "How far the wrapping of data keys is.")
+                route("ListRewraps", "GET kms/rewraps", READ_ONLY, "Shows the progress of rewrapping data keys.")
                         .lists(MasterKeyOperations.Rewrap.class, keys::rewraps),
                 route(
                                 "RewrapMasterKeys",

@@ -37,20 +37,20 @@ final class WebsiteRoutes {
                                 "CheckWebsite",
                                 "GET buckets/{bucket}/website",
                                 FULL.orOwn("s3:GetBucketWebsite"),
-                                "The host names of a bucket's website, and what keeps visitors from seeing it.")
+                                "Shows the host names of a bucket's website, and any problems for visitors.")
                         .answers(SiteCheck.Report.class, this::check),
                 route(
                                 "ListWrongTypes",
                                 "GET buckets/{bucket}/website/types",
                                 FULL.orOwn("s3:ListBucket"),
-                                "The files whose content type does not fit their name. A page may be empty although more follow.")
+                                "Lists the files whose content type does not fit their name. A page may be empty although more follow.")
                         .paged()
                         .lists(WrongTypes.WrongType.class, request -> types(request, false)),
                 route(
                                 "CorrectTypes",
                                 "POST buckets/{bucket}/website/types",
                                 FULL.orOwn("s3:PutBucketPolicy"),
-                                "Copies the files of one such page onto themselves, with the type that fits.")
+                                "Corrects the content types of one page of such files, by copying each onto itself.")
                         .paged()
                         .lists(WrongTypes.WrongType.class, request -> types(request, true)));
     }

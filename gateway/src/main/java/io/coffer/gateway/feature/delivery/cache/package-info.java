@@ -1,4 +1,4 @@
-/** Keeps what visitors ask for in memory and on disk, under names that never stand for other bytes. */
+/** Caches delivered content in memory and on disk, keyed by immutable version. */
 @NullMarked
 package io.coffer.gateway.feature.delivery.cache;
 

@@ -99,7 +99,7 @@ public final class BucketConfigurations {
                         "GetBucketEncryption",
                         "s3:GetEncryptionConfiguration",
                         RequestError.SERVER_SIDE_ENCRYPTION_CONFIGURATION_NOT_FOUND)
-                .but("AES256 where nobody has set it, as at Amazon, only where the cluster was given a root key")
+                .but("the default is AES256, as at Amazon, only if the cluster has a root key")
                 .put(
                         "PutBucketEncryption",
                         "s3:PutEncryptionConfiguration",

@@ -23,10 +23,9 @@ import java.util.Set;
  * switch them off whether there are any or not; they take anything but S3's own answers for a failure.
  */
 final class UnsetConfigurations {
-    private static final String CANT_BE_SET = "answers what S3 answers where nobody has set it; it can't be set yet";
-    private static final String NOTHING_TO_DELETE = "answers what S3 answers where nobody has set it";
-    private static final String OFF_ONLY =
-            "an empty document, which switches it off, is taken; it can't be switched on yet";
+    private static final String CANT_BE_SET = "always reports that nothing is configured";
+    private static final String NOTHING_TO_DELETE = "succeeds, because nothing can be configured";
+    private static final String OFF_ONLY = "accepts only an empty document, which disables notifications";
 
     private static final int OK = 200;
     private static final int NO_CONTENT = 204;

@@ -1,4 +1,4 @@
-/** S3 operations on a bucket: one class per operation, and a table of what can be set of buckets. */
+/** S3 operations on a bucket: one class per operation, and the table of bucket configurations. */
 @NullMarked
 package io.coffer.gateway.api.s3.operation.bucket;
 
