@@ -29,6 +29,16 @@ final class TidyTest {
     /** Written in two halves, so that this file doesn't hold what it looks for. */
     private static final Pattern LATER = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b");
 
+    /** Private words and undefined requirement numbers. The glossary has the standard terms. */
+    private static final Pattern PRIVATE_WORD = Pattern.compile(
+            "(?i)\\b(anew|nobody|bears?|borne|mend(?:s|ed)?|(?:makes?|made) good|in force|for good|stores? of one process|S-\\d{3})\\b");
+
+    /** Quoted commands, settings and messages, which keep their released spelling. */
+    private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```|`[^`\\n]*`");
+
+    /** A page of the manual, with an optional heading, in a message, comment or script. */
+    private static final Pattern NAMED_PAGE = Pattern.compile("\\bdocs/[\\w/-]+\\.md(#[\\w-]+)?");
+
     private static final Pattern LINK = Pattern.compile("\\[[^\\]]*\\]\\(([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern FENCED = Pattern.compile("(?ms)^```.*?^```");
@@ -117,6 +127,36 @@ final class TidyTest {
             }
         }
         assertThat(dead).isEmpty();
+    }
+
+    @Test
+    void thePagesThatTheSourcesNameExist() {
+        List<String> dead = new ArrayList<>();
+        for (Path file : checkout.files(name -> name.matches(".*\\.(java|proto|xml|py|yaml|service|options)")
+                || name.endsWith("/run")
+                || name.startsWith(".ci/"))) {
+            NAMED_PAGE
+                    .matcher(Checkout.read(file))
+                    .results()
+                    .map(MatchResult::group)
+                    .filter(target -> !leads(checkout.root.resolve("README.md"), target))
+                    .forEach(target -> dead.add(checkout.name(file) + " -> " + target));
+        }
+        assertThat(dead).isEmpty();
+    }
+
+    @Test
+    void theManualUsesStandardTerms() {
+        List<String> found = new ArrayList<>();
+        for (Path page : checkout.files(name -> name.endsWith(".md"))) {
+            PRIVATE_WORD
+                    .matcher(CODE.matcher(Checkout.read(page)).replaceAll("").replaceAll("\\s+", " "))
+                    .results()
+                    .forEach(word -> found.add(checkout.name(page) + ": " + word.group()));
+        }
+        assertThat(found)
+                .as("private words: use the terms of docs/concepts/glossary.md, or quote a released spelling as code")
+                .isEmpty();
     }
 
     private static boolean leads(Path page, String target) {
