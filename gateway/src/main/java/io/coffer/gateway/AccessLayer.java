@@ -48,7 +48,7 @@ final class AccessLayer {
         MetadataService metadata = store.metadata;
         audit = parts.audit().and(new RefusalLog(clock));
         profiles = new Profiles(metadata, store.documents, settings.switches(), clock);
-        profileChanges = new ProfileChanges(metadata, profiles, store.bucketChanges);
+        profileChanges = new ProfileChanges(metadata, profiles, store.bucketService);
         newBuckets = new NewBuckets(metadata, profiles);
         hosts = new Hosts(profiles, settings.s3().baseDomains());
         blocks = new AccountBlocks(metadata, clock);

@@ -42,8 +42,6 @@ import io.coffer.gateway.feature.delivery.ObjectServer;
 import io.coffer.gateway.feature.delivery.PublicAddresses;
 import io.coffer.gateway.feature.website.AnonymousVisitors;
 import io.coffer.gateway.feature.website.SiteRules;
-import io.coffer.gateway.store.object.BucketCreation;
-import io.coffer.gateway.store.object.BucketLister;
 import io.coffer.gateway.store.placement.UsableSpace;
 import java.util.List;
 import java.util.Optional;
@@ -117,11 +115,8 @@ final class ApiLayer {
     private List<Operation> operations() {
         OperationCatalog catalog = new OperationCatalog(new OperationCatalog.Parts(
                 store.metadata,
-                store.reader,
-                store.writer,
-                new BucketLister(store.metadata),
-                new BucketCreation(store.metadata),
-                store.bucketChanges,
+                store.objects,
+                store.bucketService,
                 store.documents,
                 access.authorizer,
                 access.profiles,
@@ -133,6 +128,7 @@ final class ApiLayer {
                 parts.random()));
         SystemFiles files = new SystemFiles(
                 store.metadata,
+                store.bucketService,
                 access.profileChanges::ofOperators,
                 bucket -> UsableSpace.of(store.maps.get(), store.writer.policyOf(bucket)));
         return catalog.operations().stream().map(files::around).toList();
@@ -161,13 +157,14 @@ final class ApiLayer {
         Authorizer ofVisitors =
                 new Authorizer(AnonymousVisitors.asServed(access.facts, serving.objects()), access.shares);
         SiteRules rules = new SiteRules(store.documents, allowed, new AnonymousVisitors(ofVisitors, allowed));
-        BucketHost websites = new Websites(
-                new Websites.Parts(serving, store.buckets, new BucketLister(store.metadata), access.profiles, rules));
+        BucketHost websites =
+                new Websites(new Websites.Parts(serving, store.buckets, store.objects.list(), access.profiles, rules));
         return new HostRouter(access.hosts, features.domains.watch()::hosts, delivery, websites);
     }
 
     private MinioRequests minio() {
-        ServerInfo info = new ServerInfo(store.metadata, store.protections, settings.version(), parts.clock());
+        ServerInfo info = new ServerInfo(
+                store.metadata, store.bucketService, store.protections, settings.version(), parts.clock());
         MinioAdmin admin = new MinioAdmin(new MinioAdmin.Parts(
                 ids,
                 settings.auth(),
@@ -197,6 +194,8 @@ final class ApiLayer {
                 access.hosts,
                 access.audit,
                 store.metadata,
+                store.objects,
+                store.bucketService,
                 this::disksOf,
                 access.accounts,
                 access.identities,
@@ -213,7 +212,6 @@ final class ApiLayer {
                         features.stored,
                         features.deliveryAccess,
                         new PublicAddresses(settings.s3().baseDomains()),
-                        store.bucketChanges,
                         store.documents,
                         access.authorizer,
                         parts.outbound(),

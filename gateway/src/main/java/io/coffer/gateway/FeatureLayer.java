@@ -37,17 +37,17 @@ final class FeatureLayer {
         accessLogs = new AccessLogs(new AccessLogs.Parts(
                 metadata,
                 store.documents,
-                store.bucketChanges,
+                store.bucketService,
                 access.facts,
                 access.authorizer,
                 access.acls,
-                store.writer,
+                store.objects,
                 access.encryption,
                 access.profiles,
                 clock,
                 parts.random()));
         domains = new Domains(metadata, parts.sealer().sealer(), access.hosts, clock);
-        stored = new StoredObjects(metadata, store.reader, store.keys);
+        stored = new StoredObjects(store.objects, store.keys);
         cache = new ObjectCache(stored, settings.cache(), clock, Ticker.SYSTEM);
         deliveryAccess = new DeliveryAccess(new StoredOwners(access.blocks), store.keys, clock);
         verifier = new Verifier(

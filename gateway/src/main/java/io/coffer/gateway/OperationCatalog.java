@@ -9,6 +9,7 @@ import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.CopySources;
 import io.coffer.gateway.api.s3.operation.ExpiryHeaders;
+import io.coffer.gateway.api.s3.operation.NewObjects;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.bucket.BucketConfigurations;
 import io.coffer.gateway.api.s3.operation.bucket.CreateBucket;
@@ -61,12 +62,8 @@ import io.coffer.gateway.feature.accesslog.LogConfigurations;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
-import io.coffer.gateway.store.object.BucketChanges;
-import io.coffer.gateway.store.object.BucketCreation;
-import io.coffer.gateway.store.object.BucketLister;
-import io.coffer.gateway.store.object.ObjectCopier;
-import io.coffer.gateway.store.object.ObjectReader;
-import io.coffer.gateway.store.object.ObjectWriter;
+import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -93,11 +90,8 @@ public final class OperationCatalog {
      */
     public record Parts(
             MetadataService metadata,
-            ObjectReader reader,
-            ObjectWriter writer,
-            BucketLister lister,
-            BucketCreation lifecycle,
-            BucketChanges changes,
+            ObjectService objects,
+            BucketService buckets,
             BucketDocuments documents,
             AccessCheck access,
             SwitchSource switches,
@@ -128,107 +122,102 @@ public final class OperationCatalog {
     /** The operations, wired. */
     public OperationCatalog(Parts parts) {
         MetadataService metadata = parts.metadata();
+        ObjectService objects = parts.objects();
         Buckets buckets = new Buckets(metadata);
         KnownAccounts accounts = new KnownAccounts(metadata);
         AccessLists lists = new AccessLists(metadata, parts.documents(), accounts, parts.blocks());
-        CopySources sources = new CopySources(metadata, buckets, parts.access(), parts.switches());
+        CopySources sources = new CopySources(metadata, objects, buckets, parts.access(), parts.switches());
         ObjectEncryption encryption = parts.encryption();
-        ObjectCopier copier = new ObjectCopier(metadata, parts.reader(), parts.writer());
+        NewObjects described = new NewObjects(lists, encryption);
         ExpiryHeaders expiry = new ExpiryHeaders(parts.documents());
 
-        offer(new ListBuckets(metadata, parts.access()), "");
+        offer(new ListBuckets(parts.buckets(), parts.access()), "");
         offer(
                 new CreateBucket(
-                        buckets,
-                        parts.lifecycle(),
-                        parts.changes(),
-                        lists,
-                        parts.newBuckets(),
-                        parts.protections(),
-                        parts.access()),
+                        buckets, parts.buckets(), lists, parts.newBuckets(), parts.protections(), parts.access()),
                 "");
         offer(new HeadBucket(buckets, parts.protections()), "");
-        offer(new DeleteBucket(buckets, parts.lifecycle()), "");
+        offer(new DeleteBucket(buckets, parts.buckets()), "");
         offer(new GetBucketLocation(buckets), "");
-        offer(new GetBucketVersioning(buckets, parts.changes()), "");
-        offer(new PutBucketVersioning(buckets, parts.changes()), "no MFA delete");
+        offer(new GetBucketVersioning(buckets, parts.buckets()), "");
+        offer(new PutBucketVersioning(buckets, parts.buckets()), "no MFA delete");
         offerAccess(parts, buckets, accounts, lists);
-        offer(new ListObjects(metadata, buckets, parts.lister()), "");
-        offer(new ListObjectsV2(metadata, buckets, parts.lister()), "");
-        offer(new ListObjectVersions(metadata, buckets, parts.lister()), "");
+        offer(new ListObjects(metadata, buckets, objects.list()), "");
+        offer(new ListObjectsV2(metadata, buckets, objects.list()), "");
+        offer(new ListObjectVersions(metadata, buckets, objects.list()), "");
 
-        PutObject put = new PutObject(metadata, buckets, lists, parts.writer(), encryption, expiry);
+        PutObject put = new PutObject(objects, buckets, described, expiry);
         offer(new PostObject(put), WRITE_LIMITS);
         offer(
                 put,
                 WRITE_LIMITS + "; storage classes are labels, and those that need a restore are refused; " + APPENDS);
-        offer(new GetObject(metadata, buckets, parts.access(), parts.reader(), encryption, expiry), "");
-        offer(new HeadObject(metadata, buckets, parts.access(), encryption, expiry), "");
-        offer(new GetObjectAttributes(metadata, buckets, encryption), "");
+        offer(new GetObject(objects, buckets, parts.access(), encryption, expiry), "");
+        offer(new HeadObject(objects, buckets, parts.access(), encryption, expiry), "");
+        offer(new GetObjectAttributes(objects, buckets, encryption), "");
         offer(
-                new CopyObject(metadata, buckets, lists, sources, copier, encryption, expiry),
+                new CopyObject(objects, buckets, lists, sources, encryption, expiry),
                 WRITE_LIMITS + "; the copy of a multipart object keeps its ETag unless a checksum has to be made");
-        offer(new DeleteObject(metadata, buckets), "no MFA delete");
-        offer(new DeleteObjects(metadata, buckets, parts.access()), "no MFA delete");
+        offer(new DeleteObject(objects, buckets), "no MFA delete");
+        offer(new DeleteObjects(objects, buckets, parts.access()), "no MFA delete");
 
-        offer(new GetObjectRetention(metadata, buckets), "");
-        offer(new PutObjectRetention(metadata, buckets, parts.access()), "");
-        offer(new GetObjectLegalHold(metadata, buckets), "");
-        offer(new PutObjectLegalHold(metadata, buckets, parts.access()), "");
+        offer(new GetObjectRetention(objects, buckets), "");
+        offer(new PutObjectRetention(objects, buckets, parts.access()), "");
+        offer(new GetObjectLegalHold(objects, buckets), "");
+        offer(new PutObjectLegalHold(objects, buckets, parts.access()), "");
 
-        offer(new DeleteObjectTagging(metadata, buckets), "");
-        offer(new GetObjectTagging(metadata, buckets), "");
-        offer(new PutObjectTagging(metadata, buckets, parts.access()), "");
+        offer(new DeleteObjectTagging(objects, buckets), "");
+        offer(new GetObjectTagging(objects, buckets), "");
+        offer(new PutObjectTagging(objects, buckets, parts.access()), "");
 
         offer(
-                new CreateMultipartUpload(metadata, buckets, lists, encryption, parts.random(), expiry),
+                new CreateMultipartUpload(objects, buckets, described, expiry),
                 WRITE_LIMITS
                         + "; an object whose upload names no algorithm gets CRC64NVME, unless a part is a copied range");
-        offer(new UploadPart(metadata, buckets, parts.writer(), encryption), "");
+        offer(new UploadPart(objects, buckets, encryption), "");
         offer(
-                new UploadPartCopy(metadata, buckets, sources, copier, encryption),
+                new UploadPartCopy(objects, buckets, sources, encryption),
                 "a part made of a range has an ETag that is the MD5 of no bytes, unless a checksum has to be made");
-        offer(new CompleteMultipartUpload(metadata, buckets, encryption, expiry), "");
-        offer(new AbortMultipartUpload(metadata, buckets), "");
-        offer(new ListParts(metadata, buckets, expiry), "");
-        offer(new ListMultipartUploads(metadata, buckets, parts.lister()), "");
+        offer(new CompleteMultipartUpload(objects, buckets, encryption, expiry), "");
+        offer(new AbortMultipartUpload(objects, buckets), "");
+        offer(new ListParts(metadata, objects, buckets, expiry), "");
+        offer(new ListMultipartUploads(metadata, buckets, objects.list()), "");
 
-        offer(new RenameObject(metadata, buckets, parts.access()), "in every bucket; both keys in one partition");
+        offer(new RenameObject(objects, buckets, parts.access()), "in every bucket; both keys in one partition");
         extend(
-                new AppendObject(metadata, buckets, lists, parts.writer(), encryption, expiry),
+                new AppendObject(objects, buckets, described, expiry),
                 "Kontenum, Wasabi: puts the body behind the object, or makes one; an append that is repeated appends again,"
                         + " unless `x-amz-write-offset-bytes`, Ceph's parameter `position` or `If-Match` says where; see [dialects](dialects.md#appends)");
 
         extend(
-                new ComposeObject(metadata, buckets, lists, parts.access(), encryption, expiry),
+                new ComposeObject(objects, buckets, described, parts.access(), expiry),
                 "Kontenum, Wasabi: makes an object of up to 1,000 others of the bucket, which the body names in order:"
                         + " `<ComposeRequest><Component><Name>key</Name></Component>…</ComposeRequest>`, each with an"
                         + " `<ETag>` that it must have or a `<VersionId>` if you like; encrypted as all of them are, and not with a"
                         + " customer's key");
         extend(
-                new ForceDeleteBucket(buckets, parts.lifecycle()),
+                new ForceDeleteBucket(buckets, parts.buckets()),
                 "Kontenum, Wasabi: deletes a bucket with all that is in it but what is locked. 204 when it is gone, 202 when"
                         + " that goes on in the background; needs `s3:ForceDeleteBucket` as well");
 
-        for (Operation tags : new ResourceTags(metadata, buckets, parts.documents(), parts.changes()).operations()) {
+        for (Operation tags : new ResourceTags(metadata, buckets, parts.documents(), parts.buckets()).operations()) {
             extend(tags, "Amazon's [S3 Control](dialects.md#other-apis), for the tags of buckets");
         }
 
         BucketConfigurations.Parts configured = new BucketConfigurations.Parts(
-                parts.documents(), parts.changes(), lists, encryption, parts.logs(), parts.random());
+                parts.documents(), parts.buckets(), lists, encryption, parts.logs(), parts.random());
         BucketConfigurations.all(buckets, configured).forEach(row -> offer(row.operation(), row.limits()));
     }
 
     private void offerAccess(Parts parts, Buckets buckets, KnownAccounts accounts, AccessLists lists) {
-        BucketChanges changes = parts.changes();
+        BucketService changes = parts.buckets();
         offer(new DeleteBucketPolicy(buckets, changes), "");
         offer(new GetBucketPolicy(buckets, parts.documents()), "");
         offer(new GetBucketPolicyStatus(buckets, parts.documents()), "");
         offer(new PutBucketPolicy(buckets, changes, accounts, parts.blocks()), "");
         offer(new GetBucketAcl(buckets, lists), "");
         offer(new PutBucketAcl(buckets, changes, lists), "");
-        offer(new GetObjectAcl(parts.metadata(), buckets, lists), "");
-        offer(new PutObjectAcl(parts.metadata(), buckets, lists), "");
+        offer(new GetObjectAcl(parts.objects(), buckets, lists), "");
+        offer(new PutObjectAcl(parts.objects(), buckets, lists), "");
     }
 
     private void extend(Operation operation, String description) {

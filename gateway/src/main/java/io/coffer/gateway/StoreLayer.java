@@ -12,8 +12,9 @@ import io.coffer.gateway.store.metadata.DegradedWrites;
 import io.coffer.gateway.store.metadata.MemberHealth;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.object.ObjectReader;
+import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.object.ObjectWriter;
 import java.time.InstantSource;
 
@@ -27,7 +28,8 @@ final class StoreLayer {
     final StandInCoder coder;
     final BucketCache buckets;
     final BucketDocuments documents;
-    final BucketChanges bucketChanges;
+    final ObjectService objects;
+    final BucketService bucketService;
     final Protections protections;
     final KeyStore keys;
     final RootKeyWatch rootKeys;
@@ -44,7 +46,8 @@ final class StoreLayer {
         coder = writer.standInCoder(metadata);
         buckets = new BucketCache(metadata, clock);
         documents = new BucketDocuments(metadata, buckets);
-        bucketChanges = new BucketChanges(metadata, buckets);
+        objects = new ObjectService(metadata, reader, writer, parts.random());
+        bucketService = new BucketService(metadata, buckets);
         protections = new Protections(metadata, maps, settings.writes().defaultPolicy(), Protections.VOLUME_PATIENCE);
         keys = new KeyStore(metadata, parts.roots(), settings.encryption().region(), clock, parts.secrets());
         rootKeys = new RootKeyWatch(parts.roots(), Ticker.SYSTEM);

@@ -1,7 +1,6 @@
 package io.coffer.gateway;
 
-import io.coffer.common.io.BufferPool;
-import io.coffer.gateway.store.object.ObjectReader;
+import io.coffer.gateway.store.object.ObjectService;
 
 /** The catalogue of operations for tests that want their descriptions alone. */
 public final class CatalogFixture {
@@ -9,10 +8,7 @@ public final class CatalogFixture {
     @SuppressWarnings("DataFlowIssue")
     public static final OperationCatalog CATALOG = new OperationCatalog(new OperationCatalog.Parts(
             null,
-            new ObjectReader(null, null, BufferPool.ofCount(1, 1)),
-            null,
-            null,
-            null,
+            new ObjectService(null, null, null, null),
             null,
             null,
             null,

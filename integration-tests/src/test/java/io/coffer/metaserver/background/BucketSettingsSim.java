@@ -30,7 +30,7 @@ import io.coffer.common.time.ManualTime;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import io.coffer.metaserver.memory.LedGroups;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import io.coffer.metaserver.memory.MetadataCall;
@@ -137,11 +137,11 @@ final class BucketSettingsSim {
 
         private final class Gateway {
             BucketCache buckets = new BucketCache(metadata, clock);
-            BucketChanges changing = new BucketChanges(metadata, buckets);
+            BucketService changing = new BucketService(metadata, buckets);
 
             void startAgain() {
                 buckets = new BucketCache(metadata, clock);
-                changing = new BucketChanges(metadata, buckets);
+                changing = new BucketService(metadata, buckets);
             }
 
             void act() {

@@ -2,19 +2,14 @@ package io.coffer.gateway.access.auth;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.UploadId;
-import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.AccessControlList;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.common.metadata.encryption.Encryption;
-import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionSelector;
-import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.upload.Upload;
-import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.access.request.UploadIds;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -26,16 +21,15 @@ import io.coffer.gateway.core.xml.AccessControlPolicy;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.Refusals;
+import io.coffer.gateway.store.object.ObjectLookup;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@link ResourceFacts} from the metadata groups. Thread-safe; blocks. */
 public final class StoredFacts implements ResourceFacts {
-    private static final Set<Refusal> MISSING = Set.of(Refusal.NO_SUCH_KEY, Refusal.NO_SUCH_VERSION);
 
     private final MetadataService metadata;
+    private final ObjectLookup lookup;
     private final BucketDocuments documents;
     private final AccountBlocks blocks;
     private final KeyStore keys;
@@ -49,6 +43,7 @@ public final class StoredFacts implements ResourceFacts {
             SwitchSource switches) {
         this.switches = switches;
         this.metadata = metadata;
+        this.lookup = new ObjectLookup(metadata);
         this.documents = documents;
         this.blocks = blocks;
         this.keys = keys;
@@ -90,15 +85,12 @@ public final class StoredFacts implements ResourceFacts {
             throws RequestException {
         VersionSelector asked = VersionIds.of(versionId);
         try {
-            ObjectVersion version = metadata.query(
-                            bucket, key, partition -> new ObjectQuery.GetObject(partition, key, asked, Window.NONE))
-                    .version();
-            return version.deleteMarker() ? null : version;
-        } catch (RefusedException e) {
-            if (MISSING.contains(e.refusal())) {
+            return lookup.find(bucket, key, asked);
+        } catch (RequestException e) {
+            if (e.error() == RequestError.NO_SUCH_VERSION) {
                 return null;
             }
-            throw Refusals.toS3(e);
+            throw e;
         }
     }
 
@@ -125,18 +117,7 @@ public final class StoredFacts implements ResourceFacts {
 
     private @Nullable Upload upload(Bucket bucket, String key, String uploadId) throws RequestException {
         UploadId id = UploadIds.parse(uploadId).orElse(null);
-        if (id == null) {
-            return null;
-        }
-        try {
-            return metadata.query(bucket, key, partition -> new UploadQuery.GetUpload(partition, key, id))
-                    .upload();
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_UPLOAD) {
-                return null;
-            }
-            throw Refusals.toS3(e);
-        }
+        return id == null ? null : lookup.findUpload(bucket, key, id);
     }
 
     @Override

@@ -16,7 +16,7 @@ import io.coffer.gateway.core.switches.ProfileName;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Objects;
@@ -29,7 +29,7 @@ public final class ProfileChanges {
     private final MetadataService metadata;
     private final Profiles profiles;
     private final StoredLayers stored;
-    private final BucketChanges buckets;
+    private final BucketService buckets;
 
     /**
      * The switches of a holder as they are now.
@@ -38,7 +38,7 @@ public final class ProfileChanges {
      */
     public record State(Layer layer, Switches switches) {}
 
-    public ProfileChanges(MetadataService metadata, Profiles profiles, BucketChanges buckets) {
+    public ProfileChanges(MetadataService metadata, Profiles profiles, BucketService buckets) {
         this.metadata = metadata;
         this.profiles = profiles;
         this.stored = profiles.stored();

@@ -7,7 +7,6 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
@@ -15,6 +14,7 @@ import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
+import io.coffer.gateway.store.object.BucketService;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,13 +38,20 @@ public final class ServerInfo {
     private static final String ONLINE = "online";
 
     private final MetadataService metadata;
+    private final BucketService service;
     private final Protections protections;
     private final String version;
     private final InstantSource clock;
     private final long startedMillis;
 
-    public ServerInfo(MetadataService metadata, Protections protections, String version, InstantSource clock) {
+    public ServerInfo(
+            MetadataService metadata,
+            BucketService service,
+            Protections protections,
+            String version,
+            InstantSource clock) {
         this.metadata = metadata;
+        this.service = service;
         this.protections = protections;
         this.version = version;
         this.clock = clock;
@@ -190,14 +197,14 @@ public final class ServerInfo {
     }
 
     private BucketsReply buckets(@Nullable AccountId owner, String after) throws RefusedException, RequestException {
-        return metadata.query(new BucketQuery.ListBuckets(owner, "", after, "", MAX_COUNTED_BUCKETS));
+        return service.list(owner, "", after, "", MAX_COUNTED_BUCKETS);
     }
 
     private List<UsageReply> usage(List<Bucket> buckets) throws RefusedException, RequestException {
         List<UsageReply> usage = new ArrayList<>();
         for (Bucket bucket : buckets) {
             if (bucket.state() == Bucket.State.ACTIVE) {
-                usage.addAll(metadata.usage(bucket));
+                usage.addAll(service.usage(bucket));
             }
         }
         return usage;

@@ -3,12 +3,12 @@ package io.coffer.gateway.api.s3;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.share.DocumentMemory;
 import io.coffer.gateway.access.share.Party;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.RequestBody;
+import io.coffer.gateway.store.object.ObjectLimits;
 import io.coffer.gateway.store.payload.ObjectBodies;
 import io.coffer.gateway.store.payload.ObjectBody;
 import io.coffer.gateway.store.payload.PayloadCheck;
@@ -46,7 +46,7 @@ final class BodyPolicies {
                 if (opened.length() < 0 || !announced) {
                     throw new RequestException(RequestError.MISSING_CONTENT_LENGTH);
                 }
-                Limits.checkPutSize(opened.length());
+                ObjectLimits.checkPutSize(opened.length());
             }
             case BodyPolicy.Document(int maxBytes) -> {
                 requireAtMost(opened.length(), maxBytes);

@@ -67,7 +67,7 @@ public final class S3Service implements ExchangeHandler, Measured {
     private static final int MAX_DECISIONS = 3;
 
     /** Operations on buckets that partitions answer. */
-    private static final Set<String> LISTINGS =
+    static final Set<String> LISTINGS =
             Set.of("ListObjects", "ListObjectsV2", "ListObjectVersions", "ListMultipartUploads");
 
     private static final String CREATE_BUCKET = "s3:CreateBucket";

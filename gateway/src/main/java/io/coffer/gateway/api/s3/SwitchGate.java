@@ -12,6 +12,10 @@ import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.switches.Switches;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SwitchGate {
     private static final String LOCK_HEADER = "x-amz-bucket-object-lock-enabled";
+
+    private static final Map<String, Gate> GATES = gates();
 
     private final SwitchSource source;
     private final SenderCheck senders;
@@ -66,37 +72,58 @@ final class SwitchGate {
         switches.requireTransport(peer.secure());
     }
 
-    /** Refuses an authorised request for what is switched off. */
+    /** Refuses an authorised request for a feature that is switched off. */
     static void requireOffered(String operation, Request request, @Nullable Bucket bucket) throws RequestException {
-        switch (operation) {
-            case "GetObject" -> requireReadable(request);
-            case "PutObject", "AppendObject", "CopyObject", "CreateMultipartUpload" -> requireOfferedHeaders(request);
-            case "PostObject" -> requireWrite(Switch.POST_OBJECT, request);
-
-            case "ComposeObject" -> requireWrite(Switch.COMPOSE, request);
-            case "RenameObject" -> require(Switch.RENAME, request);
-            case "ForceDeleteBucket" -> require(Switch.FORCE_DELETE, request);
-            case "PutObjectTagging" -> require(Switch.TAGGING, request);
-            case "PutBucketVersioning" -> require(Switch.VERSIONING, request);
-            case "PutBucketLogging" -> require(Switch.LOGGING, request);
-            case "PutBucketWebsite" -> require(Switch.WEBSITE, request);
-            case "PutBucketLifecycleConfiguration" -> {
-                if (request.switches().get(Switch.LIFECYCLE) == Choices.LifecycleRules.OFF) {
-                    throw request.switches().notOffered(Switch.LIFECYCLE);
-                }
-            }
-            case "PutObjectLockConfiguration" -> {
-                if (bucket == null || !bucket.settings().partition().lock().enabled()) {
-                    require(Switch.OBJECT_LOCK, request);
-                }
-            }
-            case "CreateBucket" -> {
-                if ("true".equalsIgnoreCase(request.headers().first(LOCK_HEADER))) {
-                    require(Switch.OBJECT_LOCK, request);
-                }
-            }
-            default -> {}
+        Gate gate = GATES.get(operation);
+        if (gate != null) {
+            gate.check(request, bucket);
         }
+    }
+
+    /** The names of the operations that a switch can refuse. */
+    static Set<String> gatedOperations() {
+        return GATES.keySet();
+    }
+
+    private static Map<String, Gate> gates() {
+        Map<String, Gate> gates = new HashMap<>();
+        gates.put("GetObject", (request, _) -> requireReadable(request));
+        for (String write : List.of("PutObject", "AppendObject", "CopyObject", "CreateMultipartUpload")) {
+            gates.put(write, (request, _) -> requireOfferedHeaders(request));
+        }
+        gates.put("PostObject", (request, _) -> requireWrite(Switch.POST_OBJECT, request));
+        gates.put("ComposeObject", (request, _) -> requireWrite(Switch.COMPOSE, request));
+        gates.put("RenameObject", needs(Switch.RENAME));
+        gates.put("ForceDeleteBucket", needs(Switch.FORCE_DELETE));
+        gates.put("PutObjectTagging", needs(Switch.TAGGING));
+        gates.put("PutBucketVersioning", needs(Switch.VERSIONING));
+        gates.put("PutBucketLogging", needs(Switch.LOGGING));
+        gates.put("PutBucketWebsite", needs(Switch.WEBSITE));
+        gates.put("PutBucketLifecycleConfiguration", (request, _) -> {
+            if (request.switches().get(Switch.LIFECYCLE) == Choices.LifecycleRules.OFF) {
+                throw request.switches().notOffered(Switch.LIFECYCLE);
+            }
+        });
+        gates.put("PutObjectLockConfiguration", (request, bucket) -> {
+            if (bucket == null || !bucket.settings().partition().lock().enabled()) {
+                require(Switch.OBJECT_LOCK, request);
+            }
+        });
+        gates.put("CreateBucket", (request, _) -> {
+            if ("true".equalsIgnoreCase(request.headers().first(LOCK_HEADER))) {
+                require(Switch.OBJECT_LOCK, request);
+            }
+        });
+        return Map.copyOf(gates);
+    }
+
+    private static Gate needs(Switch<Boolean> feature) {
+        return (request, _) -> require(feature, request);
+    }
+
+    @FunctionalInterface
+    private interface Gate {
+        void check(Request request, @Nullable Bucket bucket) throws RequestException;
     }
 
     private static void requireReadable(Request request) throws RequestException {

@@ -1,5 +1,6 @@
 package io.coffer.gateway.core.header;
 
+import io.coffer.common.metadata.object.DeleteTarget;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -8,6 +9,9 @@ import java.util.List;
 
 /** {@code If-Match} and {@code If-None-Match} of writes and deletes, of which S3 takes less than HTTP has. */
 public final class WriteConditions {
+    public static final String IF_MATCH_SIZE = "x-amz-if-match-size";
+    public static final String IF_MATCH_TIME = "x-amz-if-match-last-modified-time";
+
     private static final String IF_MATCH = "If-Match";
     private static final String IF_NONE_MATCH = "If-None-Match";
 
@@ -57,6 +61,14 @@ public final class WriteConditions {
     /** What to tell a client when the rules say that its condition doesn't hold. */
     public static RequestException failed(WriteCondition condition) {
         return failed(named(condition));
+    }
+
+    /** The same for a deletion, which names the first of its conditions. */
+    public static RequestException failed(DeleteTarget target) {
+        if (!target.condition().ifMatch().isEmpty()) {
+            return failed(IF_MATCH);
+        }
+        return failed(target.ifMatchSize() < 0 ? IF_MATCH_TIME : IF_MATCH_SIZE);
     }
 
     /** The header that a condition came from. */

@@ -19,8 +19,8 @@ import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.object.BucketChanges;
-import io.coffer.gateway.store.object.ObjectWriter;
+import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.object.ObjectService;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -70,11 +70,11 @@ public final class AccessLogs implements AccessLog, Measured {
     public record Parts(
             MetadataService metadata,
             BucketDocuments documents,
-            BucketChanges changes,
+            BucketService buckets,
             ResourceFacts facts,
             AccessCheck access,
             AccessLists lists,
-            ObjectWriter writer,
+            ObjectService objects,
             ObjectEncryption encryption,
             SwitchSource profiles,
             InstantSource clock,
@@ -89,9 +89,10 @@ public final class AccessLogs implements AccessLog, Measured {
         this.ledger = new LogLedger(room);
         LogTargets targets =
                 new LogTargets(parts.metadata(), parts.facts(), parts.access(), parts.lists(), parts.profiles());
-        this.uploads = new LogUploads(parts.metadata(), parts.writer(), parts.encryption(), targets, parts.random());
+        this.uploads = new LogUploads(
+                parts.objects(), parts.encryption(), targets, parts.metadata().idClock(), parts.random());
         this.configurations =
-                new LogConfigurations(parts.metadata(), parts.documents(), parts.changes(), targets, uploads);
+                new LogConfigurations(parts.metadata(), parts.documents(), parts.buckets(), targets, uploads);
     }
 
     public LogConfigurations configurations() {
@@ -205,7 +206,7 @@ public final class AccessLogs implements AccessLog, Measured {
     }
 
     LogSweeper sweeper() {
-        return new LogSweeper(parts.metadata(), configurations, ledger, parts.clock());
+        return new LogSweeper(parts.buckets(), configurations, ledger, parts.clock());
     }
 
     private void tickUntilInterrupted(Executor shippers) {

@@ -7,7 +7,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.BucketLoggingStatus;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,14 +19,14 @@ public final class LogConfigurations {
 
     private final MetadataService metadata;
     private final BucketDocuments documents;
-    private final BucketChanges changes;
+    private final BucketService changes;
     private final LogTargets targets;
     private final LogUploads uploads;
 
     LogConfigurations(
             MetadataService metadata,
             BucketDocuments documents,
-            BucketChanges changes,
+            BucketService changes,
             LogTargets targets,
             LogUploads uploads) {
         this.metadata = metadata;

@@ -1,11 +1,9 @@
 package io.coffer.gateway.feature.accesslog;
 
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketService;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +27,7 @@ final class LogSweeper {
 
     private static final int PAGE = 1000;
 
-    private final MetadataService metadata;
+    private final BucketService buckets;
     private final LogConfigurations configurations;
     private final LogLedger ledger;
     private final InstantSource clock;
@@ -40,8 +38,8 @@ final class LogSweeper {
         LongPredicate now() throws RequestException;
     }
 
-    LogSweeper(MetadataService metadata, LogConfigurations configurations, LogLedger ledger, InstantSource clock) {
-        this.metadata = metadata;
+    LogSweeper(BucketService buckets, LogConfigurations configurations, LogLedger ledger, InstantSource clock) {
+        this.buckets = buckets;
         this.configurations = configurations;
         this.ledger = ledger;
         this.clock = clock;
@@ -57,7 +55,7 @@ final class LogSweeper {
                     round(share.now());
                     long took = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
                     pause = Math.clamp(PAUSE_FACTOR * took, SHORTEST_PAUSE.toMillis(), LONGEST_PAUSE.toMillis());
-                } catch (RequestException | RefusedException | RuntimeException e) {
+                } catch (RequestException | RuntimeException e) {
                     LOG.debug("overdue access logs cannot be looked for now", e);
                     pause = SHORTEST_PAUSE.toMillis();
                 }
@@ -67,10 +65,10 @@ final class LogSweeper {
         }
     }
 
-    void round(LongPredicate isMine) throws RequestException, RefusedException {
+    void round(LongPredicate isMine) throws RequestException {
         String after = "";
         while (true) {
-            BucketsReply page = metadata.query(new BucketQuery.ListBuckets(null, "", after, "", PAGE));
+            BucketsReply page = buckets.list(null, "", after, "", PAGE);
             for (Bucket bucket : page.buckets()) {
                 if (AccessLog.isOn(bucket) && isMine.test(bucket.id().value())) {
                     sweep(bucket);

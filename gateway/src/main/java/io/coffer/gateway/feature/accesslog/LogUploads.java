@@ -1,31 +1,28 @@
 package io.coffer.gateway.feature.accesslog;
 
-import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.id.UploadId;
-import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ObjectAttributes;
-import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.upload.Upload;
-import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.Refusals;
+import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.object.BucketLister;
-import io.coffer.gateway.store.object.ObjectWriter;
-import io.coffer.gateway.store.object.StoredBody;
+import io.coffer.gateway.store.object.IncomingBody;
+import io.coffer.gateway.store.object.NewObject;
+import io.coffer.gateway.store.object.NewPart;
+import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.object.WriteEncryption;
-import io.coffer.gateway.store.payload.BodyDigests;
+import io.coffer.gateway.store.payload.ExpectedDigests;
 import io.coffer.gateway.store.payload.ObjectBody;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.EnumSet;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -50,23 +47,25 @@ final class LogUploads {
 
     private static final int PAGE = 1000;
 
-    private final MetadataService metadata;
-    private final ObjectWriter writer;
+    /** Logs are written without compression, whatever the switches of their bucket say. */
+    private static final Switches UNCOMPRESSED = Switches.DEFAULT;
+
+    private final ObjectService objects;
     private final ObjectEncryption encryption;
     private final LogTargets targets;
+    private final InstantSource idClock;
     private final Supplier<RandomGenerator> random;
 
-    /** @param random a source for the calling thread */
     LogUploads(
-            MetadataService metadata,
-            ObjectWriter writer,
+            ObjectService objects,
             ObjectEncryption encryption,
             LogTargets targets,
+            InstantSource idClock,
             Supplier<RandomGenerator> random) {
-        this.metadata = metadata;
-        this.writer = writer;
+        this.objects = objects;
         this.encryption = encryption;
         this.targets = targets;
+        this.idClock = idClock;
         this.random = random;
     }
 
@@ -81,37 +80,25 @@ final class LogUploads {
         Bucket target = targets.require(route, key, dueMillis);
         WriteEncryption chosen = encryption.ofOwnWrite(target);
         Map<String, String> headers = Map.of("content-type", "text/plain", DUE, Long.toString(dueMillis));
-        ObjectAttributes attributes = new ObjectAttributes(headers, Map.of())
-                .withAcl(targets.listOf(route, target))
-                .withEncryption(chosen.encryption());
-        UploadId id = UploadId.create(metadata.idClock().millis(), random.get());
-        try {
-            metadata.submit(
-                    target,
-                    key,
-                    partition -> new UploadCommand.CreateUpload(
-                            partition, key, id, target.owner(), target.owner(), attributes, null, null));
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
-        return new Open(target, key, id, chosen, day, dueMillis);
+        ObjectAttributes attributes = new ObjectAttributes(headers, Map.of()).withAcl(targets.listOf(route, target));
+        NewObject object =
+                new NewObject(target, key, target.owner(), attributes, chosen, WriteCondition.NONE, UNCOMPRESSED);
+        return new Open(target, objects.uploads().create(object, target.owner(), null, null), chosen, day, dueMillis);
     }
 
     /** An object that takes lines. Used by one thread at a time. */
     final class Open {
         private final Bucket target;
-        private final String key;
-        private final UploadId id;
+        private final Upload upload;
         private final WriteEncryption chosen;
         private final long day;
         private final long dueMillis;
         private int parts;
         private long bytes;
 
-        private Open(Bucket target, String key, UploadId id, WriteEncryption chosen, long day, long dueMillis) {
+        private Open(Bucket target, Upload upload, WriteEncryption chosen, long day, long dueMillis) {
             this.target = target;
-            this.key = key;
-            this.id = id;
+            this.upload = upload;
             this.chosen = chosen;
             this.day = day;
             this.dueMillis = dueMillis;
@@ -141,19 +128,10 @@ final class LogUploads {
         }
 
         private boolean putPart(byte[] lines) throws RequestException, IOException {
-            try (BodyDigests digests =
-                            new BodyDigests(lines.length, chosen.hasMd5Tags(), EnumSet.of(ChecksumAlgorithm.DEFAULT));
-                    StoredBody stored = writer.write(target, key, new Lines(lines), digests::update, chosen.sealer())) {
-                String etag = chosen.etag(digests);
-                StoredChecksum checksum = digests.stored(ChecksumAlgorithm.DEFAULT);
-                stored.commit(() -> metadata.submit(
-                        target,
-                        key,
-                        partition -> new UploadCommand.PutPart(
-                                partition, key, id, parts + 1, etag, stored.size(), checksum, stored.payload())));
+            NewPart part = new NewPart(target, upload, parts + 1, chosen, UNCOMPRESSED);
+            try {
+                objects.uploads().putPart(part, new IncomingBody(new Lines(lines), ExpectedDigests.NONE));
                 return true;
-            } catch (RefusedException e) {
-                return goneOrThrow(Refusals.toS3(e));
             } catch (RequestException e) {
                 return goneOrThrow(e);
             }
@@ -161,13 +139,13 @@ final class LogUploads {
 
         /** Whether an attempt whose answer was lost had stored so many more bytes before somebody else completed the upload. */
         private boolean wasCompletedWith(int more) throws RequestException {
-            CompleteReply completed = LogUploads.this.complete(target, key, id);
+            CompleteReply completed = LogUploads.this.complete(target, upload.key(), upload.id());
             return completed != null && completed.size() == bytes + more;
         }
 
         /** Makes it visible. Returns false if there was nothing to make visible. */
         boolean complete() throws RequestException {
-            return LogUploads.this.complete(target, key, id) != null;
+            return LogUploads.this.complete(target, upload.key(), upload.id()) != null;
         }
     }
 
@@ -177,12 +155,12 @@ final class LogUploads {
      * @return how many objects that made
      */
     int completeDue(Bucket target, String prefix, long beforeMillis) throws RequestException {
-        BucketLister lister = new BucketLister(metadata);
+
         int completed = 0;
         String after = "";
         UploadId afterId = null;
         while (true) {
-            BucketLister.Page<Upload> page = lister.uploads(target, prefix, "", after, afterId, PAGE);
+            BucketLister.Page<Upload> page = objects.list().uploads(target, prefix, "", after, afterId, PAGE);
             for (Entry<Upload> entry : page.entries()) {
                 if (entry instanceof Entry.Item<Upload>(Upload upload)) {
                     String due = upload.attributes().headers().get(DUE);
@@ -204,30 +182,15 @@ final class LogUploads {
     /** An upload that was completed before gives the same answer again. Returns null if it has no parts or is gone. */
     private @Nullable CompleteReply complete(Bucket target, String key, UploadId id) throws RequestException {
         try {
-            return metadata.submit(
-                    target,
-                    key,
-                    partition -> UploadCommand.CompleteUpload.ofAllParts(partition, key, id, target.versioning()));
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.INVALID_ARGUMENT) {
-                abortIfAbandoned(target, key, id);
-            } else {
-                goneOrThrow(Refusals.toS3(e));
+            CompleteReply completed = objects.uploads().completeWithAllParts(target, key, id);
+            // An upload without parts is left alone as long as its first part may be on the way.
+            if (completed == null && idClock.millis() - id.birthMillis() > ABANDONED_AFTER.toMillis()) {
+                objects.uploads().abort(target, key, id);
             }
+            return completed;
         } catch (RequestException e) {
             goneOrThrow(e);
-        }
-        return null;
-    }
-
-    /** An upload without parts is left alone as long as its first part may be on the way. */
-    private void abortIfAbandoned(Bucket target, String key, UploadId id) throws RequestException {
-        if (metadata.idClock().millis() - id.birthMillis() > ABANDONED_AFTER.toMillis()) {
-            try {
-                metadata.submit(target, key, partition -> new UploadCommand.AbortUpload(partition, key, id));
-            } catch (RefusedException e) {
-                goneOrThrow(Refusals.toS3(e));
-            }
+            return null;
         }
     }
 

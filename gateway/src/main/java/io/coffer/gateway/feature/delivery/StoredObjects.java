@@ -1,50 +1,39 @@
 package io.coffer.gateway.feature.delivery;
 
-import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.encryption.MasterKey;
-import io.coffer.common.metadata.object.DataRun;
-import io.coffer.common.metadata.object.ObjectQuery;
-import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionSelector;
-import io.coffer.common.metadata.object.Window;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.feature.delivery.cache.FoundObject;
 import io.coffer.gateway.feature.delivery.cache.ObjectSource;
 import io.coffer.gateway.store.kms.KeyStore;
-import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.Refusals;
-import io.coffer.gateway.store.object.ObjectReader;
+import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.payload.DataKeys;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The objects as they are stored now. Those under the store's own keys are decrypted, and those under a customer's key refused. Thread-safe. */
 public final class StoredObjects implements ObjectSource {
-    private final MetadataService metadata;
-    private final ObjectReader reader;
+    private final ObjectService objects;
     private final KeyStore keys;
     private final VersionSelector selector;
 
-    public StoredObjects(MetadataService metadata, ObjectReader reader, KeyStore keys) {
-        this(metadata, reader, keys, VersionSelector.LATEST);
+    public StoredObjects(ObjectService objects, KeyStore keys) {
+        this(objects, keys, VersionSelector.LATEST);
     }
 
-    private StoredObjects(MetadataService metadata, ObjectReader reader, KeyStore keys, VersionSelector selector) {
-        this.metadata = metadata;
-        this.reader = reader;
+    private StoredObjects(ObjectService objects, KeyStore keys, VersionSelector selector) {
+        this.objects = objects;
         this.keys = keys;
         this.selector = selector;
     }
 
     /** A source that finds this version in place of the current one. */
     public ObjectSource at(VersionSelector version) {
-        return new StoredObjects(metadata, reader, keys, version);
+        return new StoredObjects(objects, keys, version);
     }
 
     @Override
@@ -52,21 +41,12 @@ public final class StoredObjects implements ObjectSource {
         if (key.isEmpty()) {
             return null;
         }
-        try {
-            ObjectVersion version = metadata.query(
-                            bucket, key, partition -> new ObjectQuery.GetObject(partition, key, selector, Window.NONE))
-                    .version();
-            if (version.deleteMarker()) {
-                return null;
-            }
-            requireKey(bucket, version);
-            return new FoundObject(bucket.id(), version);
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_KEY) {
-                return null;
-            }
-            throw Refusals.toS3(e);
+        ObjectVersion version = objects.lookup().find(bucket, key, selector);
+        if (version == null) {
+            return null;
         }
+        requireKey(bucket, version);
+        return new FoundObject(bucket.id(), version);
     }
 
     /** This is checked with every lookup, so bytes that a cache holds are not served for more than a second after their key was taken away. */
@@ -85,19 +65,9 @@ public final class StoredObjects implements ObjectSource {
     @Override
     public S3Response.Body open(Bucket bucket, FoundObject object, long offset, long length) throws RequestException {
         ObjectVersion version = object.version();
-        String key = version.key();
+
         Encryption encryption = version.attributes().encryption();
-        try {
-            List<DataRun> runs = metadata.query(
-                            bucket,
-                            key,
-                            partition -> new ObjectQuery.ReadRuns(partition, key, version.version(), offset, length))
-                    .runs();
-            DataKeys dataKeys =
-                    encryption == null ? null : new DataKeys(name -> keys.wrapping(name, encryption.context()));
-            return reader.body(bucket, key, new ObjectReply(version, offset, length, runs), dataKeys);
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
+        DataKeys dataKeys = encryption == null ? null : new DataKeys(name -> keys.wrapping(name, encryption.context()));
+        return objects.open(bucket, version, offset, length, dataKeys);
     }
 }

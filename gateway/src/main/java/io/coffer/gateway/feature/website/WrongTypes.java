@@ -1,23 +1,15 @@
 package io.coffer.gateway.feature.website;
 
-import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply.Entry;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectAttributes;
-import io.coffer.common.metadata.object.ObjectCommand;
-import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectVersion;
-import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
-import io.coffer.common.metadata.object.Window;
-import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.ContentHeaders;
-import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.Refusals;
 import io.coffer.gateway.store.object.BucketLister;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Finds the files that browsers would ignore or download because their content type does not fit their name, and corrects them. Thread-safe. */
-public record WrongTypes(MetadataService metadata) {
+public record WrongTypes(ObjectService objects) {
     private static final String CONTENT_TYPE = "content-type";
 
     /** Each key costs a lookup, and each correction a command. */
@@ -40,7 +32,7 @@ public record WrongTypes(MetadataService metadata) {
     /** Looks at some of the keys behind one. */
     public Found search(Bucket bucket, String after, int limit, boolean correct) throws RequestException {
         BucketLister.Page<ObjectVersion> page =
-                new BucketLister(metadata).objects(bucket, "", "", after, Math.min(limit, MAX_KEYS));
+                objects.list().objects(bucket, "", "", after, Math.min(limit, MAX_KEYS));
         List<WrongType> files = new ArrayList<>();
         String last = "";
         for (Entry<ObjectVersion> entry : page.entries()) {
@@ -55,23 +47,14 @@ public record WrongTypes(MetadataService metadata) {
     }
 
     private Optional<WrongType> look(Bucket bucket, String key, boolean correct) throws RequestException {
-        ObjectVersion version;
-        try {
-            version = metadata.query(
-                            bucket,
-                            key,
-                            partition -> new ObjectQuery.GetObject(partition, key, VersionSelector.LATEST, Window.NONE))
-                    .version();
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_KEY) {
-                return Optional.empty();
-            }
-            throw Refusals.toS3(e);
+        ObjectVersion version = objects.lookup().find(bucket, key, VersionSelector.LATEST);
+        if (version == null) {
+            return Optional.empty();
         }
         Map<String, String> headers = version.attributes().headers();
         String stored = headers.getOrDefault(CONTENT_TYPE, ContentHeaders.DEFAULT_CONTENT_TYPE);
         String expected = ContentTypes.correction(key, stored);
-        if (expected == null || version.deleteMarker() || headers.containsKey(ContentHeaders.WEBSITE_REDIRECT)) {
+        if (expected == null || headers.containsKey(ContentHeaders.WEBSITE_REDIRECT)) {
             return Optional.empty();
         }
         boolean corrected = correct && version.owner().equals(bucket.owner()) && retype(bucket, version, expected);
@@ -83,28 +66,6 @@ public record WrongTypes(MetadataService metadata) {
         Map<String, String> headers = new HashMap<>(version.attributes().headers());
         headers.put(CONTENT_TYPE, type);
         ObjectAttributes attributes = version.attributes().withHeaders(headers).withLock(VersionLock.NONE);
-        String key = version.key();
-        try {
-            metadata.submit(
-                    bucket,
-                    key,
-                    partition -> new ObjectCommand.PutObject(
-                            partition,
-                            key,
-                            version.owner(),
-                            version.etag(),
-                            version.size(),
-                            version.checksum(),
-                            attributes,
-                            new Payload.Shared(partition, key, version.version(), 0, version.size()),
-                            new WriteCondition(List.of(version.etag()), List.of()),
-                            bucket.versioning()));
-            return true;
-        } catch (RefusedException e) {
-            return switch (e.refusal()) {
-                case SOURCE_CHANGED, PRECONDITION_FAILED, NO_SUCH_KEY -> false;
-                default -> throw Refusals.toS3(e);
-            };
-        }
+        return objects.replaceAttributes(bucket, version, attributes);
     }
 }

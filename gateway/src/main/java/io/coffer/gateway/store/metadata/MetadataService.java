@@ -19,10 +19,8 @@ import io.coffer.common.metadata.SystemGroupQuery;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.BucketQuery;
-import io.coffer.common.metadata.bucket.GetUsage;
 import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionRef;
-import io.coffer.common.metadata.bucket.UsageReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.value.SystemGroupCalls;
@@ -36,7 +34,6 @@ import io.coffer.gateway.core.error.RequestException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -138,21 +135,6 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
             }
             return null;
         }
-    }
-
-    /** The counters of a bucket's partitions. One that was split, moved or closed since the bucket was read is left out. */
-    public List<UsageReply> usage(Bucket bucket) throws RefusedException, RequestException {
-        List<UsageReply> usage = new ArrayList<>();
-        for (Partition partition : bucket.partitions()) {
-            try {
-                usage.add(query(partition.group(), new GetUsage(ref(bucket, partition))));
-            } catch (RefusedException e) {
-                if (e.refusal() != Refusal.WRONG_PARTITION) {
-                    throw e;
-                }
-            }
-        }
-        return usage;
     }
 
     @Override
@@ -318,12 +300,16 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
                     // This gateway is about to end, and the client should try another one.
                     throw new RequestException(RequestError.SERVICE_UNAVAILABLE);
                 }
-                if (inDoubt && e.refusal().leavesEarlierAttemptsInDoubt()) {
-                    throw Refusals.toS3(e);
-                }
+
                 // A bucket group reaches the cluster's version a moment after the system group.
                 boolean catchingUp = e.refusal() == Refusal.VERSION_TOO_LOW && !group.isSystem();
-                if (!catchingUp || left.minus(pause).isNegative()) {
+                boolean last = !catchingUp || left.minus(pause).isNegative();
+                // Callers undo their work after a refusal, so none is reported if an attempt may have been committed.
+                // A deposed leader may refuse, for its version, a command that its successor has committed.
+                if (last && (catchingUp || inDoubt && e.refusal().leavesEarlierAttemptsInDoubt())) {
+                    throw Refusals.toS3(e);
+                }
+                if (last) {
                     throw e.refusal() == Refusal.NO_SPACE && client.isSingleNode() ? e.asPermanent() : e;
                 }
             } catch (MetadataUnavailableException e) {

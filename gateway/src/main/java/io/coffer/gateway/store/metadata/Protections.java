@@ -6,7 +6,10 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.DefaultPoliciesReply;
 import io.coffer.gateway.core.error.RequestException;
 import java.time.Duration;
 import java.util.Optional;
@@ -51,6 +54,11 @@ public final class Protections {
     /** Whether the cluster has the version from which policies can be made and chosen. */
     public boolean areOffered() throws RequestException {
         return metadata.hasReached(KnownVersions.ERASURE_CODES);
+    }
+
+    /** The default policies that operators have set for the cluster and for accounts. */
+    public DefaultPoliciesReply defaults() throws RefusedException, RequestException {
+        return areOffered() ? metadata.query(new BucketQuery.GetDefaultPolicies()) : DefaultPoliciesReply.NONE;
     }
 
     /** The cluster map as it is now, with a policy that another gateway has just made. */

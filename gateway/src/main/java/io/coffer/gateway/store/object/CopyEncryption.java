@@ -6,10 +6,10 @@ import io.coffer.gateway.store.payload.DataKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a copy's bytes are opened and sealed.
+ * The keys with which a copy's bytes are decrypted and encrypted.
  *
- * @param chosen of the copy
- * @param keys of the source; null where it isn't encrypted
+ * @param chosen the encryption of the copy
+ * @param keys those of the source; null if it is not encrypted
  */
 public record CopyEncryption(
         WriteEncryption chosen, @Nullable DataKeys keys) {

@@ -4,9 +4,9 @@ import io.coffer.common.io.BufferPool;
 import io.coffer.gateway.core.http.ResponseSink;
 
 /**
- * Shares the buffers among downloads, whose clients may be slow: the fewer are free, the fewer each may have on their way to its client,
- * down to one. The last ones are never lent to a client: what is read into them is sent in pieces so small that the connection copies them,
- * and the buffer is free again at once. So no number of slow clients can stop others. Thread-safe.
+ * Shares the buffers among downloads, whose clients may be slow. As free buffers become scarce, each download may have fewer in flight, down to
+ * one. The last buffers are never lent to a client: their bytes are sent in pieces that the connection copies, which frees the buffer at once. So
+ * slow clients cannot block others. Thread-safe.
  */
 final class DownloadBuffers {
     /** Of as many buffers, one is never lent to a client. */

@@ -5,7 +5,6 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.Partition;
-import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.StoredChecksum;
@@ -14,6 +13,7 @@ import io.coffer.common.metadata.object.Window;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BodyIngest.Target;
 import io.coffer.gateway.store.payload.BodyDigests;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,32 +23,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the bytes of a version that exists into the body of another, or of a part. A group counts the references of its own extents, so
- * bytes are shared where the source and the target live in one group and are protected and encrypted alike, and else read and written anew.
+ * Turns the bytes of an existing version into the body of another version or a part. Each group counts the references to its own extents. So the
+ * bytes are shared if source and target are in one group and have the same protection and encryption, and otherwise they are rewritten.
  * Thread-safe; runs on the request's thread and holds one buffer.
  */
-public final class ObjectCopier {
+final class ObjectCopier {
     private static final Logger LOG = LoggerFactory.getLogger(ObjectCopier.class);
 
-    private final MetadataService metadata;
+    private final ObjectLookup lookup;
     private final ObjectReader reader;
     private final ObjectWriter writer;
 
-    public ObjectCopier(MetadataService metadata, ObjectReader reader, ObjectWriter writer) {
-        this.metadata = metadata;
+    ObjectCopier(ObjectLookup lookup, ObjectReader reader, ObjectWriter writer) {
+        this.lookup = lookup;
         this.reader = reader;
         this.writer = writer;
     }
 
-    /**
-     * Where a copy goes.
-     *
-     * @param compress whether bytes that are written anew are compressed; shared ones stay as they are
-     */
-    public record Target(Bucket bucket, String key, boolean compress) {}
-
     /** Whether a copy shares the source's bytes: then it takes no longer for many of them. */
-    public boolean shares(SourceVersion source, Bucket target, String key, CopyEncryption encryption) {
+    boolean shares(SourceVersion source, Bucket target, String key, CopyEncryption encryption) {
         Partition from =
                 MetadataService.partitionOf(source.bucket(), source.name().key());
         Partition to = MetadataService.partitionOf(target, key);
@@ -58,7 +51,7 @@ public final class ObjectCopier {
     }
 
     /** The whole source, written anew also where it could be shared: what lies in very many pieces lies in few then. */
-    public StoredBody gather(SourceVersion source, Target target, CopyEncryption encryption, BodyDigests digests)
+    StoredBody gather(SourceVersion source, Target target, CopyEncryption encryption, BodyDigests digests)
             throws RefusedException, RequestException, IOException {
         return copy(source, find(source, 0, source.version().size()), target, encryption, digests);
     }
@@ -70,7 +63,7 @@ public final class ObjectCopier {
      * @throws RefusedException SOURCE_CHANGED when the version is gone
      * @throws RequestException SlowDown when no volume takes the bytes; like every failure, it leaves nothing behind
      */
-    public StoredBody take(
+    StoredBody take(
             SourceVersion source,
             long offset,
             long length,
@@ -200,8 +193,7 @@ public final class ObjectCopier {
         String key = source.name().key();
         ObjectReply found;
         try {
-            found = metadata.query(
-                    source.bucket(), key, partition -> new ObjectQuery.GetObject(partition, key, version, window));
+            found = lookup.locate(source.bucket(), key, version, window);
         } catch (RefusedException e) {
             throw new RefusedException(Refusal.SOURCE_CHANGED);
         }

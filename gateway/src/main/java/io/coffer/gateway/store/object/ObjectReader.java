@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends an object's bytes: the first piece is read before the answer begins, so that an object that can't be read gets an error
- * and not a broken connection. Thread-safe.
+ * Reads an object's bytes. The first piece is read before the response begins, so an unreadable object gets an error instead of a broken
+ * connection. Thread-safe.
  */
 public final class ObjectReader {
     private static final Logger LOG = LoggerFactory.getLogger(ObjectReader.class);

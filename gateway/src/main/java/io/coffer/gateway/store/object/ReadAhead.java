@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the ranges of one transfer, and asks for the next few early as long as they come from other processes. What this host has at hand is read
+ * Reads the ranges of one transfer, and asks for the next few early as long as they come from other processes. Local ranges are read
  * on the caller's thread.
  *
  * <p>Nothing depends on a range that was asked for early. If its read fails, if it was dropped, or if the caller wants another one, the caller

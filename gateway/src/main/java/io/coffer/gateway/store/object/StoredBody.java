@@ -7,10 +7,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.payload.BodySealer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Bytes that are durable but that nothing references yet. Closing gives their space back, unless {@link #commit} referenced
- * them or may have.
- */
+/** Bytes that are durable but not yet referenced. Closing frees their space, unless {@link #commit} has succeeded or may have. */
 public final class StoredBody implements AutoCloseable {
     private final long size;
     private final Runnable discard;
@@ -41,7 +38,8 @@ public final class StoredBody implements AutoCloseable {
 
     /**
      * Runs the metadata command that references the {@link #payload}; once more, with its data key wrapped anew, if the key that has wrapped
-     * it was replaced while the bytes came. Only a refusal leaves them to be discarded: any other failure may have committed.
+     * it was replaced while the bytes came. Only a refusal discards the bytes. After any other failure the command may have been committed,
+     * and {@link MetadataService} never reports such a case as a refusal.
      */
     public <R> R commit(Commit<R> command) throws RefusedException, RequestException {
         settled = true;
@@ -58,8 +56,7 @@ public final class StoredBody implements AutoCloseable {
             settled = true;
             return command.run();
         } catch (RefusedException e) {
-            // A deposed leader may refuse the repeat of a command that its successor has committed at a later version.
-            settled = e.refusal() == Refusal.VERSION_TOO_LOW;
+            settled = false;
             throw e;
         }
     }

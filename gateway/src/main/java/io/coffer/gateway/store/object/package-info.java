@@ -1,4 +1,4 @@
-/** The application layer: write, read, copy, assemble, list. */
+/** {@code ObjectService} and {@code BucketService}, through which every protocol reaches objects and buckets. */
 @NullMarked
 package io.coffer.gateway.store.object;
 

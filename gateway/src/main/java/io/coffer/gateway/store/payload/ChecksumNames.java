@@ -4,6 +4,8 @@ import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import java.util.Arrays;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Finds checksum algorithms by the names that clients give them. */
 public final class ChecksumNames {
@@ -23,5 +25,10 @@ public final class ChecksumNames {
     public static ChecksumAlgorithm byHeader(String header, String message) throws RequestException {
         return ChecksumAlgorithm.byHeader(header)
                 .orElseThrow(() -> new RequestException(RequestError.INVALID_REQUEST, message));
+    }
+
+    /** The name of an algorithm inside messages. */
+    public static String lower(@Nullable ChecksumAlgorithm algorithm) {
+        return algorithm == null ? "null" : algorithm.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * integrity</a>
  */
 public final class ExpectedDigests {
+    /** For a body that comes without digests. */
+    public static final ExpectedDigests NONE = new ExpectedDigests(null, null, null);
+
     private static final String CHECKSUM_PREFIX = "x-amz-checksum-";
     private static final String SDK_ALGORITHM = "x-amz-sdk-checksum-algorithm";
 

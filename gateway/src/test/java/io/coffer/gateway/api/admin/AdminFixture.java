@@ -53,8 +53,9 @@ import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MemberHealth;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.object.ObjectReader;
+import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -102,6 +103,20 @@ abstract class AdminFixture {
     final List<AuditEvent> events = new ArrayList<>();
     final Domains domains =
             new Domains(metadata, sealer.sealer(), new Hosts(profiles, List.of("s3.example.com")), clock);
+    private final ObjectService objects = new ObjectService(
+            metadata,
+            new ObjectReader(
+                    metadata,
+                    new ChunkPlaces(
+                            new ClusterMapCache(metadata, clock),
+                            node -> Optional.empty(),
+                            new MemberHealth(Ticker.SYSTEM),
+                            (_, _, _) -> {},
+                            ""),
+                    BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 2)),
+            null, // No admin route stores bytes.
+            () -> random);
+
     final AdminService service = new AdminService(new AdminParts(
             new RequestIds(clock, () -> random),
             new Authenticator(
@@ -110,6 +125,8 @@ abstract class AdminFixture {
             new Hosts(profiles, List.of("s3.example.com")),
             events::add,
             metadata,
+            objects,
+            new BucketService(metadata, new BucketCache(metadata, clock)),
             node -> this.nodesAnswer ? Optional.of(diskStatuses) : Optional.empty(),
             accounts,
             identities,
@@ -120,7 +137,7 @@ abstract class AdminFixture {
                     new AccountBlocks(metadata, clock),
                     masterKeys,
                     profiles),
-            new ProfileChanges(metadata, profiles, new BucketChanges(metadata, new BucketCache(metadata, clock))),
+            new ProfileChanges(metadata, profiles, new BucketService(metadata, new BucketCache(metadata, clock))),
             new NewBuckets(metadata, profiles),
             new Protections(metadata, new ClusterMapCache(metadata, clock), "replica-3", Duration.ZERO),
             domains,
@@ -129,21 +146,9 @@ abstract class AdminFixture {
             new KeyRewraps(new KeyRewraps.Parts(
                     metadata, new ClusterMapCache(metadata, clock), masterKeys, clock, new SecureRandom(), 1)),
             new DeliveryParts(
-                    new StoredObjects(
-                            metadata,
-                            new ObjectReader(
-                                    metadata,
-                                    new ChunkPlaces(
-                                            new ClusterMapCache(metadata, clock),
-                                            node -> Optional.empty(),
-                                            new MemberHealth(Ticker.SYSTEM),
-                                            (_, _, _) -> {},
-                                            ""),
-                                    BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 2)),
-                            masterKeys),
+                    new StoredObjects(objects, masterKeys),
                     new DeliveryAccess(new StoredOwners(new AccountBlocks(metadata, clock)), masterKeys, clock),
                     new PublicAddresses(List.of()),
-                    new BucketChanges(metadata, new BucketCache(metadata, clock)),
                     new BucketDocuments(metadata, new BucketCache(metadata, clock)),
                     new Authorizer(
                             new StoredFacts(

@@ -7,7 +7,7 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.store.metadata.BucketCache;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -193,7 +193,7 @@ final class AdminIdentityTest extends TenantsFixture {
         Bucket bucket = group.given().bucket("wares", idOf("shop"));
         String policy =
                 "{'Statement':{'Sid':'Closed','Effect':'Deny','Principal':'*','Action':'s3:*','Resource':'arn:aws:s3:::wares/*'}}";
-        new BucketChanges(metadata, new BucketCache(metadata, clock))
+        new BucketService(metadata, new BucketCache(metadata, clock))
                 .put(bucket, DocumentKind.POLICY, StandardCharsets.UTF_8.encode(policy.replace('\'', '"')));
         String question =
                 "POST explain {'action':'GetObject','resource':'%s','accessKey':'" + ann.id() + "','context':{%s}}";

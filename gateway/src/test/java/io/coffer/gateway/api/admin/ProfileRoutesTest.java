@@ -18,7 +18,7 @@ import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.BucketDocuments;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -185,7 +185,7 @@ final class ProfileRoutesTest extends TenantsFixture {
                 Layer.ofLines("s3.checksums=ignore"),
                 clock);
         ProfileChanges changes =
-                new ProfileChanges(metadata, configured, new BucketChanges(metadata, new BucketCache(metadata, clock)));
+                new ProfileChanges(metadata, configured, new BucketService(metadata, new BucketCache(metadata, clock)));
         assertThatThrownBy(
                         () -> changes.change(Holder.CLUSTER, layer -> layer.with(Switch.CHECKSUMS, Checksums.REJECT)))
                 .hasMessageContaining("this server's configuration");
@@ -199,7 +199,7 @@ final class ProfileRoutesTest extends TenantsFixture {
     void aChangeOfABucketThatComesInBetweenIsNotLost() throws Exception {
         group.given().bucket("lab-data", idOf("lab"));
         ProfileChanges changes =
-                new ProfileChanges(metadata, other, new BucketChanges(metadata, new BucketCache(metadata, clock)));
+                new ProfileChanges(metadata, other, new BucketService(metadata, new BucketCache(metadata, clock)));
         AtomicBoolean first = new AtomicBoolean(true);
         Switches switches = changes.changeBucket(group.bucket("lab-data"), layer -> {
             if (first.getAndSet(false)) {

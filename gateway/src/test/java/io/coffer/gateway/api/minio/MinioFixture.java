@@ -28,9 +28,11 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.switches.TestSwitches;
+import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
+import io.coffer.gateway.store.object.BucketService;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -85,7 +87,8 @@ final class MinioFixture implements AutoCloseable {
                 Shares.standard());
         Protections protections =
                 new Protections(service, new ClusterMapCache(service, clock), "replica-3", Duration.ZERO);
-        this.info = new ServerInfo(service, protections, "1.2.3", clock);
+        this.info = new ServerInfo(
+                service, new BucketService(service, new BucketCache(service, clock)), protections, "1.2.3", clock);
         this.admin = new MinioAdmin(new MinioAdmin.Parts(
                 new RequestIds(clock, ThreadLocalRandom::current),
                 AuthSettings.DEFAULT.withRegions(List.of("eu-central-1")),

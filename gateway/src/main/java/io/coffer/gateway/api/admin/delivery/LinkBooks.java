@@ -39,7 +39,7 @@ final class LinkBooks {
         if (!parts.metadata().hasReached(KnownVersions.PROFILES)) {
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);
         }
-        parts.delivery().changes().change(bucket, DocumentKind.DELIVERY, before -> {
+        parts.buckets().change(bucket, DocumentKind.DELIVERY, before -> {
             LinkBook after =
                     change.of(before == null ? LinkBook.EMPTY : live(LinkBook.open(sealer, bucket.id(), before)));
             ByteBuffer sealed = after.seal(sealer, bucket.id());

@@ -4,7 +4,6 @@ import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.identity.Entity;
 import io.coffer.common.metadata.identity.EntityKind;
@@ -25,7 +24,7 @@ import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Scope;
 import io.coffer.gateway.api.admin.route.Suspensions;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -45,14 +44,14 @@ final class AccountOperations {
     private static final List<Class<? extends Entity>> ORDER_OF_DELETION =
             List.of(User.class, Role.class, Group.class, ManagedPolicy.class, OpenIdProvider.class);
 
-    private final MetadataService metadata;
+    private final BucketService buckets;
     private final AccountKeys accounts;
     private final Identities identities;
     private final Suspensions suspensions;
     private final AdminScopeCheck reach;
 
     AccountOperations(AdminParts parts, AdminScopeCheck reach) {
-        this.metadata = parts.metadata();
+        this.buckets = parts.buckets();
         this.accounts = parts.accounts();
         this.identities = parts.identities();
         this.suspensions = new Suspensions(parts);
@@ -185,7 +184,7 @@ final class AccountOperations {
 
     /** Names the buckets that stand in the way. */
     private void requireNoBuckets(Account account) throws AdminException, RefusedException, RequestException {
-        BucketsReply owned = metadata.query(new BucketQuery.ListBuckets(account.id(), "", "", "", MAX_NAMED_BUCKETS));
+        BucketsReply owned = buckets.list(account.id(), "", "", "", MAX_NAMED_BUCKETS);
         if (!owned.buckets().isEmpty()) {
             String names = owned.buckets().stream().map(Bucket::qualifiedName).collect(Collectors.joining(", "));
             throw AdminException.ownsBuckets(owned.truncated() ? names + " and more" : names);

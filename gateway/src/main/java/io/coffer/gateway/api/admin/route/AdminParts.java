@@ -20,6 +20,8 @@ import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.kms.KeyStore;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
+import io.coffer.gateway.store.object.BucketService;
+import io.coffer.gateway.store.object.ObjectService;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
@@ -44,6 +46,8 @@ public record AdminParts(
         Hosts hosts,
         AuditLog audit,
         MetadataService metadata,
+        ObjectService objects,
+        BucketService buckets,
         Function<NodeId, Optional<List<DiskStatus>>> disks,
         AccountKeys accounts,
         Identities identities,

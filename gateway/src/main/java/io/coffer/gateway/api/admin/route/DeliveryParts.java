@@ -7,14 +7,13 @@ import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.PublicAddresses;
 import io.coffer.gateway.feature.delivery.StoredObjects;
 import io.coffer.gateway.store.metadata.BucketDocuments;
-import io.coffer.gateway.store.object.BucketChanges;
 
 /** What the routes for delivery hosts stand on, beside the other {@link AdminParts}. */
 public record DeliveryParts(
         StoredObjects objects,
         DeliveryAccess openness,
         PublicAddresses addresses,
-        BucketChanges changes,
+
         BucketDocuments documents,
         AccessCheck access,
         Outbound outbound,

@@ -3,7 +3,6 @@ package io.coffer.gateway.api.admin.storage;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.bucket.Purge;
 import io.coffer.gateway.access.settings.Holder;
@@ -20,9 +19,8 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.BucketNames;
 import io.coffer.gateway.core.switches.Switch;
-import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Protections;
-import io.coffer.gateway.store.object.BucketCreation;
+import io.coffer.gateway.store.object.BucketService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,22 +29,22 @@ import org.jspecify.annotations.Nullable;
 
 /** Buckets and their usage in the admin interface. Thread-safe. */
 final class BucketOperations {
-    private final MetadataService metadata;
+
     private final AdminScopeCheck reach;
     private final NamedBuckets named;
     private final Suspensions suspensions;
-    private final BucketCreation buckets;
+    private final BucketService buckets;
     private final Protections protections;
     private final ProfileChanges profiles;
 
     BucketOperations(AdminParts parts, AdminScopeCheck reach) {
-        this.metadata = parts.metadata();
+
         this.reach = reach;
         this.named = new NamedBuckets(parts, reach);
         this.suspensions = new Suspensions(parts);
         this.profiles = parts.profiles();
         this.protections = parts.protections();
-        this.buckets = new BucketCreation(parts.metadata());
+        this.buckets = parts.buckets();
     }
 
     Page<BucketJson.ListedBucket> list(AdminRequest request) throws AdminException, RefusedException, RequestException {
@@ -93,14 +91,14 @@ final class BucketOperations {
             profiles.show(new Holder.OfBucket(bucket)).switches().require(Switch.FORCE_DELETE);
         }
         buckets.purge(bucket);
-        return metadata.query(new BucketQuery.ListPurges()).purges().stream()
+        return buckets.purges().stream()
                 .filter(purge -> purge.bucket().id().equals(bucket.id()))
                 .findFirst()
                 .map(BucketJson.ListedPurge::of);
     }
 
     Page<BucketJson.ListedPurge> purges(AdminRequest request) throws RefusedException, RequestException {
-        List<Purge> purges = metadata.query(new BucketQuery.ListPurges()).purges();
+        List<Purge> purges = buckets.purges();
         Map<AccountId, String> owners =
                 reach.names(request, purges.stream().map(purge -> purge.bucket().owner()));
         return Page.all(purges.stream()
@@ -117,7 +115,7 @@ final class BucketOperations {
         List<BucketJson.BucketUsage> items = new ArrayList<>();
         for (Bucket bucket : page.items()) {
             if (bucket.state() == Bucket.State.ACTIVE) {
-                items.add(BucketJson.BucketUsage.of(bucket, names, protections.nameOf(bucket), metadata.usage(bucket)));
+                items.add(BucketJson.BucketUsage.of(bucket, names, protections.nameOf(bucket), buckets.usage(bucket)));
             }
         }
         return new Page<>(items, page.next());
@@ -141,7 +139,7 @@ final class BucketOperations {
 
     private Page<Bucket> buckets(@Nullable AccountId owner, String prefix, String after, int limit)
             throws RefusedException, RequestException {
-        BucketsReply page = metadata.query(new BucketQuery.ListBuckets(owner, prefix, after, "", limit));
+        BucketsReply page = buckets.list(owner, prefix, after, "", limit);
         return Page.of(
                 page.buckets(), page.truncated() ? page.buckets().getLast().qualifiedName() : "");
     }

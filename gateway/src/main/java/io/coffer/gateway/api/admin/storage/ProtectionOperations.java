@@ -7,7 +7,6 @@ import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.DefaultPoliciesReply;
 import io.coffer.common.metadata.bucket.ProtectionCommand;
 import io.coffer.common.unit.DataSize;
@@ -179,9 +178,7 @@ final class ProtectionOperations {
     }
 
     private Defaults readDefaults(AdminRequest request) throws RefusedException, RequestException {
-        DefaultPoliciesReply stored = protections.areOffered()
-                ? metadata.query(new BucketQuery.GetDefaultPolicies())
-                : DefaultPoliciesReply.NONE;
+        DefaultPoliciesReply stored = protections.defaults();
         Map<AccountId, String> names = reach.names(request, stored.accounts().keySet().stream());
         return new Defaults(
                 stored.cluster().isEmpty() ? protections.configured() : stored.cluster(),

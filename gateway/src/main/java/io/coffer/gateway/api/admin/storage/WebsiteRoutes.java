@@ -73,7 +73,7 @@ final class WebsiteRoutes {
             throw AdminException.denied("the account that owns the bucket is disabled");
         }
         WrongTypes.Found found =
-                new WrongTypes(parts.metadata()).search(bucket, request.parameter("after"), request.limit(), correct);
+                new WrongTypes(parts.objects()).search(bucket, request.parameter("after"), request.limit(), correct);
         return Page.of(found.files(), found.next());
     }
 }

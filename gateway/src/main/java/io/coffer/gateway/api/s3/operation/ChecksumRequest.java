@@ -1,18 +1,16 @@
 package io.coffer.gateway.api.s3.operation;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.payload.ChecksumNames;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which checksum a request wants an object to have: {@code x-amz-checksum-algorithm} and {@code x-amz-checksum-type}.
+ * The checksum that a request asks for: {@code x-amz-checksum-algorithm} and {@code x-amz-checksum-type}.
  *
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/checking-object-integrity-upload.html">S3: full object and
  *     composite checksums</a>
@@ -27,18 +25,6 @@ public final class ChecksumRequest {
     public static @Nullable ChecksumAlgorithm algorithm(Headers headers) throws RequestException {
         String name = headers.first(ALGORITHM);
         return name == null ? null : ChecksumNames.byName(name);
-    }
-
-    /** Refuses an algorithm with NotImplemented while the cluster may have processes that could not read its checksums. */
-    public static void requireStorable(@Nullable ChecksumAlgorithm algorithm, MetadataService metadata)
-            throws RequestException {
-        int since = algorithm == null ? KnownVersions.FIRST : StoredChecksum.storableSince(algorithm);
-        if (since > KnownVersions.FIRST && !metadata.hasReached(since)) {
-            throw new RequestException(
-                    RequestError.NOT_IMPLEMENTED,
-                    algorithm + " checksums are available once the operator has finished this server's upgrade"
-                            + " (coffer admin upgrade finish). Until then, use another algorithm.");
-        }
     }
 
     /** The type that a multipart upload's checksum is to have: what was asked for, or what its algorithm has by default. */
@@ -63,7 +49,7 @@ public final class ChecksumRequest {
         if (!supported) {
             throw new RequestException(
                     RequestError.INVALID_REQUEST,
-                    "The " + asked + " checksum type cannot be used with the " + lower(algorithm)
+                    "The " + asked + " checksum type cannot be used with the " + ChecksumNames.lower(algorithm)
                             + " checksum algorithm.");
         }
         return asked;
@@ -83,10 +69,5 @@ public final class ChecksumRequest {
                 yield null;
             }
         };
-    }
-
-    /** The name of an algorithm inside messages. */
-    public static String lower(@Nullable ChecksumAlgorithm algorithm) {
-        return algorithm == null ? "null" : algorithm.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
 /**
- * Where a listing goes on, as a text that clients take for opaque: a version byte and the name to continue after. Any gateway
- * understands it, and nothing is remembered for it. It grants nothing that a start wouldn't, so that it needs no signature.
+ * The position of a listing, which clients treat as opaque: a version byte and the name to continue after. It is stateless, so any gateway accepts
+ * it. It allows no more than a start key does, and so needs no signature.
  */
 public final class ContinuationToken {
     private static final byte FORMAT = 1;

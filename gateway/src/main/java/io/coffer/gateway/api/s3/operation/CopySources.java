@@ -1,12 +1,9 @@
 package io.coffer.gateway.api.s3.operation;
 
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.common.metadata.object.VersionSelector;
-import io.coffer.common.metadata.object.Window;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Permit;
@@ -24,24 +21,33 @@ import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectLookup;
+import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.object.SourceVersion;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds what a copy copies: authorises the source, reads its metadata, evaluates its conditions. Thread-safe. */
+/** Finds and authorises the source of a copy, and evaluates its conditions. Thread-safe. */
 public final class CopySources {
     private static final Set<String> READ = Set.of("s3:GetObject");
     private static final Set<String> READ_TAGS = Set.of("s3:GetObjectTagging");
     private static final Set<String> WRITE_TAGS = Set.of("s3:PutObjectTagging");
 
     private final MetadataService metadata;
+    private final ObjectLookup lookup;
     private final Buckets buckets;
     private final AccessCheck access;
     private final SwitchSource switches;
 
-    public CopySources(MetadataService metadata, Buckets buckets, AccessCheck access, SwitchSource switches) {
+    public CopySources(
+            MetadataService metadata,
+            ObjectService objects,
+            Buckets buckets,
+            AccessCheck access,
+            SwitchSource switches) {
         this.switches = switches;
         this.metadata = metadata;
+        this.lookup = objects.lookup();
         this.buckets = buckets;
         this.access = access;
     }
@@ -151,16 +157,7 @@ public final class CopySources {
     }
 
     private ObjectVersion find(Bucket bucket, CopySource name, VersionSelector asked) throws RequestException {
-        ObjectVersion version;
-        try {
-            version = metadata.query(
-                            bucket,
-                            name.key(),
-                            partition -> new ObjectQuery.GetObject(partition, name.key(), asked, Window.NONE))
-                    .version();
-        } catch (RefusedException e) {
-            throw ObjectErrors.refused(e, name.key(), asked);
-        }
+        ObjectVersion version = lookup.require(bucket, name.key(), asked);
         if (version.deleteMarker()) {
             throw asked instanceof VersionSelector.Latest
                     ? new RequestException(RequestError.NO_SUCH_KEY).with("Key", name.key())

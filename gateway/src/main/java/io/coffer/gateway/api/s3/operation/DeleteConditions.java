@@ -11,13 +11,10 @@ import io.coffer.gateway.core.http.Headers;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Under which conditions something is deleted. Amazon takes those on size and time for directory buckets only; here they hold for
- * all.
- */
+/** The conditions of a deletion. Amazon accepts those on size and time only in directory buckets; here they apply in every bucket. */
 public final class DeleteConditions {
-    private static final String SIZE = "x-amz-if-match-size";
-    private static final String TIME = "x-amz-if-match-last-modified-time";
+    private static final String SIZE = WriteConditions.IF_MATCH_SIZE;
+    private static final String TIME = WriteConditions.IF_MATCH_TIME;
     private static final String BYPASS = "x-amz-bypass-governance-retention";
     private static final long NONE = -1;
 
@@ -86,13 +83,5 @@ public final class DeleteConditions {
             throw RequestException.invalidArgument(
                     BYPASS + " is only applicable to Object Lock enabled buckets.", BYPASS, null);
         }
-    }
-
-    /** Which of a target's conditions to name when they don't hold together. */
-    public static RequestException failed(DeleteTarget target) {
-        if (!target.condition().ifMatch().isEmpty()) {
-            return WriteConditions.failed("If-Match");
-        }
-        return WriteConditions.failed(target.ifMatchSize() == NONE ? TIME : SIZE);
     }
 }

@@ -14,9 +14,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells in answers when lifecycle rules let an object or an upload go: {@code x-amz-expiration}, {@code x-amz-abort-date} and {@code
- * x-amz-abort-rule-id}. A bucket without rules costs nothing. An answer does without them where they can't be told: what
- * was asked for is done by then. Thread-safe.
+ * Adds the headers that say when lifecycle rules will remove an object or an upload: {@code x-amz-expiration}, {@code x-amz-abort-date} and {@code
+ * x-amz-abort-rule-id}. A bucket without rules costs nothing. If the rules cannot be read, the headers are left out, because the request has
+ * succeeded by then. Thread-safe.
  */
 public final class ExpiryHeaders {
     private static final String EXPIRATION = "x-amz-expiration";

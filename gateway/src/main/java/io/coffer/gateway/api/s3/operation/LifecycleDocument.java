@@ -10,7 +10,7 @@ import io.coffer.gateway.store.metadata.BucketDocuments;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The lifecycle rules of buckets as they are kept. */
+/** The stored form of a bucket's lifecycle rules. */
 public final class LifecycleDocument {
     /** What the metadata keep of one document. 1,000 rules of ordinary length take a tenth of it. */
     private static final int MAX_BYTES = 1 << 20;

@@ -1,13 +1,7 @@
 package io.coffer.gateway.api.s3.operation;
 
-import io.coffer.gateway.core.error.RequestError;
-import io.coffer.gateway.core.error.RequestException;
-
 /** Bounds of the S3 API. */
 public final class Limits {
-    /** Bytes that one PutObject or UploadPart may carry: Amazon's 5 GiB. */
-    public static final long MAX_PUT_BYTES = 5L << 30;
-
     /** A document that names many objects or parts, in bytes: 10,000 parts with checksums take 3 MB, 1,000 deletes of long keys 6 MB. */
     public static final int MAX_LONG_DOCUMENT_BYTES = 8 << 20;
 
@@ -17,9 +11,6 @@ public final class Limits {
     /** A document that sets a few values, in bytes: 10 tags of an object, which are the longest, take 31 KB when written as references. */
     public static final int MAX_SETTING_BYTES = 32 << 10;
 
-    /** Bodies up to this length can be read again by the pipeline when their bucket turns out to have been replaced. */
-    public static final int MAX_REPEATABLE_BYTES = 24 << 10;
-
     /** Entries of a page of any listing of a bucket. */
     public static final int MAX_PAGE = 1000;
 
@@ -27,13 +18,4 @@ public final class Limits {
     public static final int MAX_BUCKETS = 10_000;
 
     private Limits() {}
-
-    /** Refuses a body that is longer than {@link #MAX_PUT_BYTES} with EntityTooLarge. */
-    public static void checkPutSize(long length) throws RequestException {
-        if (length > MAX_PUT_BYTES) {
-            throw new RequestException(RequestError.ENTITY_TOO_LARGE)
-                    .with("ProposedSize", Long.toString(length))
-                    .with("MaxSizeAllowed", Long.toString(MAX_PUT_BYTES));
-        }
-    }
 }

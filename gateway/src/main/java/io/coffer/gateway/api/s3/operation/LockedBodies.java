@@ -12,7 +12,7 @@ import io.coffer.gateway.store.payload.ExpectedDigests;
 import io.coffer.gateway.store.payload.PayloadCheck;
 
 /**
- * Bodies that nobody may delete for a while must come with a digest, so that nothing wrong is kept. A client cannot know of a bucket's default
+ * A body that will be locked must come with a digest, so that corrupt bytes are not retained. A client cannot know of a bucket's default
  * retention, so there a signature over the body counts as a digest, which Amazon does not accept.
  *
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/userguide/object-lock-managing.html">Uploads with a retention period</a>

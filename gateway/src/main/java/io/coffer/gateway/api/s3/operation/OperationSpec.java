@@ -3,14 +3,14 @@ package io.coffer.gateway.api.s3.operation;
 import java.util.Set;
 
 /**
- * What the pipeline must know of an operation before it runs.
+ * The description of an operation that the pipeline needs before running it.
  *
  * @param name as in Amazon's API reference, e.g. {@code PutObject}
  * @param route which requests it answers
  * @param actions the IAM actions needed on the target, e.g. {@code s3:PutObject}; a copy's source is authorised by its operation
  *     through the same decision
  * @param body whether and how a body is taken
- * @param decidesItself whether what it acts on stands in its body, so that it asks the one decision about each thing itself
+ * @param decidesItself whether its body names the things that it acts on, so that it authorises each of them itself
  */
 public record OperationSpec(String name, Route route, Set<String> actions, BodyPolicy body, boolean decidesItself) {
     public OperationSpec {

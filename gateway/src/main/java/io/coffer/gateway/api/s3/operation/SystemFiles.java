@@ -3,7 +3,6 @@ package io.coffer.gateway.api.s3.operation;
 import io.coffer.common.checksum.Checksummer;
 import io.coffer.common.checksum.Md5;
 import io.coffer.common.id.AccountId;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.UsageReply;
@@ -22,7 +21,7 @@ import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.core.xml.CapacityInfo;
 import io.coffer.gateway.core.xml.SystemInfo;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.Refusals;
+import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.placement.UsableSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,9 +30,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two files that backup software looks for in every bucket to learn what the store can do and how much room it has: Veeam's Smart Object
- * Storage API. They are made when they are read, by whoever may read such an object; they can't be written, and no listing has them.
- * Thread-safe.
+ * The two files of Veeam's Smart Object Storage API, from which backup software learns the store's capabilities and free space. They are generated
+ * on each read, with the permissions of an ordinary object. They cannot be written and appear in no listing. Thread-safe.
  */
 public final class SystemFiles {
     private static final String FOLDER = ".system-d26a9498-cb7c-4a87-a44a-8ae204f5ba6c/";
@@ -47,6 +45,7 @@ public final class SystemFiles {
 
     private final MetadataService metadata;
     private final Buckets buckets;
+    private final BucketService service;
     private final OperatorSwitches operators;
     private final Space space;
 
@@ -62,9 +61,10 @@ public final class SystemFiles {
         Switches of(AccountId account) throws RequestException;
     }
 
-    public SystemFiles(MetadataService metadata, OperatorSwitches operators, Space space) {
+    public SystemFiles(MetadataService metadata, BucketService service, OperatorSwitches operators, Space space) {
         this.metadata = metadata;
         this.buckets = new Buckets(metadata);
+        this.service = service;
         this.operators = operators;
         this.space = space;
     }
@@ -131,13 +131,8 @@ public final class SystemFiles {
     private ByteBuffer capacity(Bucket bucket, Account owner) throws RequestException {
         long free = space.of(bucket).free();
         long available = owner.tenant().isEmpty() ? free : Long.highestOneBit(free);
-        try {
-            long used =
-                    metadata.usage(bucket).stream().mapToLong(UsageReply::bytes).sum();
-            return new CapacityInfo(used + available, available, used).toXml();
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
+        long used = service.usage(bucket).stream().mapToLong(UsageReply::bytes).sum();
+        return new CapacityInfo(used + available, available, used).toXml();
     }
 
     private static S3Response read(ByteBuffer document, Request request) throws RequestException {

@@ -6,7 +6,7 @@ import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.core.xml.XmlStyle;
 
-/** Chooses the style of an answer's document by the request's switches. */
+/** Chooses the style of a response document from the request's switches. */
 public final class XmlStyles {
     private XmlStyles() {}
 

@@ -1,4 +1,4 @@
-/** What an operation is; then one class per S3 operation. */
+/** The interface of S3 operations, and the request parsing that several of them share. */
 @NullMarked
 package io.coffer.gateway.api.s3.operation;
 

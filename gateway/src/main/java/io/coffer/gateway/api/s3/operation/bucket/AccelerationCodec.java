@@ -6,11 +6,11 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.AccelerateConfiguration;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.nio.ByteBuffer;
 
-/** Whether acceleration of a bucket was suspended explicitly; it never is on. */
-record AccelerationCodec(BucketChanges changes) implements ConfigurationCodec<Boolean> {
+/** Transfer acceleration, which is never on. Only an explicit suspension is stored. */
+record AccelerationCodec(BucketService changes) implements ConfigurationCodec<Boolean> {
     @Override
     public Boolean parse(ByteBuffer document, Request request) throws RequestException {
         AccelerateConfiguration.check(document);

@@ -16,7 +16,7 @@ import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.feature.accesslog.LogConfigurations;
 import io.coffer.gateway.store.metadata.BucketDocuments;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -27,8 +27,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of what can be set of buckets beside their policy, access control list and versioning, which decide about more. An entry here
- * and a {@link ConfigurationCodec} are all that a configuration needs; {@link UnsetConfigurations} has those that nobody can set yet.
+ * The table of bucket configurations other than the policy, the ACL and versioning. A configuration needs only a row here and a {@link
+ * ConfigurationCodec}. {@link UnsetConfigurations} has those that cannot be set yet.
  */
 public final class BucketConfigurations {
     /** Amazon's bound of a whole CORS configuration. */
@@ -53,7 +53,7 @@ public final class BucketConfigurations {
      */
     public record Parts(
             BucketDocuments documents,
-            BucketChanges changes,
+            BucketService changes,
             AccessLists lists,
             ObjectEncryption encryption,
             LogConfigurations logs,
@@ -78,7 +78,7 @@ public final class BucketConfigurations {
         return List.copyOf(table.rows);
     }
 
-    private void fill(Parts parts, BucketDocuments documents, BucketChanges changes) {
+    private void fill(Parts parts, BucketDocuments documents, BucketService changes) {
         entry("accelerate", new AccelerationCodec(changes))
                 .get("GetBucketAccelerateConfiguration", "s3:GetAccelerateConfiguration", null)
                 .put(

@@ -7,15 +7,15 @@ import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.EncryptionConfiguration;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a bucket's new objects are encrypted where their writers say nothing, and which writers are refused; what is there stays as it is.
- * It is told also where nobody has set it, but the store encrypts.
+ * The default encryption of a bucket's new objects, and the blocked kinds of encryption. Existing objects do not change. If the bucket has no
+ * setting but the store encrypts by default, that default is reported.
  */
-record BucketEncryptionCodec(ObjectEncryption encryption, BucketChanges changes)
+record BucketEncryptionCodec(ObjectEncryption encryption, BucketService changes)
         implements SettingCodec<BucketEncryption> {
     @Override
     public BucketEncryption parse(ByteBuffer document, Request request) throws RequestException {

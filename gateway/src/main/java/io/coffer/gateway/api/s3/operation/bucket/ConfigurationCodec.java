@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a configuration of buckets is: how it is read, kept and written. The table {@link BucketConfigurations} gives it operations.
+ * Parses, stores and prints one bucket configuration. The table {@link BucketConfigurations} gives it operations.
  * Implementations are thread-safe.
  *
  * @param <T> the configuration of one bucket

@@ -6,12 +6,12 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.CorsConfiguration;
 import io.coffer.gateway.store.metadata.BucketDocuments;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** From which web sites browsers may use a bucket. */
-record CorsCodec(BucketDocuments documents, BucketChanges changes) implements RemovableCodec<CorsConfiguration> {
+/** The origins from which browsers may use a bucket. */
+record CorsCodec(BucketDocuments documents, BucketService changes) implements RemovableCodec<CorsConfiguration> {
     @Override
     public CorsConfiguration parse(ByteBuffer document, Request request) throws RequestException {
         return CorsConfiguration.parse(document);

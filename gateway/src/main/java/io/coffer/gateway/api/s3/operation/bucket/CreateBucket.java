@@ -35,8 +35,7 @@ import io.coffer.gateway.core.xml.CreateBucketConfiguration;
 import io.coffer.gateway.core.xml.OwnershipControls;
 import io.coffer.gateway.core.xml.Tagging;
 import io.coffer.gateway.store.metadata.Protections;
-import io.coffer.gateway.store.object.BucketChanges;
-import io.coffer.gateway.store.object.BucketCreation;
+import io.coffer.gateway.store.object.BucketService;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
@@ -44,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates a bucket in the region that the client names, {@code us-east-1} too, or in the configured one. In S3's oldest region and in the
- * configured one, owners can create a bucket again without naming another region, which sets its access control list back; elsewhere they are
- * told that it is theirs already. A bucket gets the protection policy that {@link BucketLocation} finds in the request, or else a default.
+ * configured one, owners can create a bucket again without naming another region, which resets its ACL; elsewhere they get
+ * BucketAlreadyOwnedByYou. A bucket gets the protection policy that {@link BucketLocation} finds in the request, or else a default.
  *
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/API_CreateBucket.html">S3: CreateBucket, BucketAlreadyOwnedByYou</a>
  */
@@ -65,8 +64,8 @@ public final class CreateBucket implements Operation {
     private static final String OWNERSHIP = "x-amz-object-ownership";
 
     private final Buckets existing;
-    private final BucketCreation buckets;
-    private final BucketChanges changes;
+    private final BucketService buckets;
+
     private final AccessLists lists;
     private final NewBuckets unsaid;
     private final Protections protections;
@@ -75,8 +74,7 @@ public final class CreateBucket implements Operation {
     /** @param unsaid what holds where a request doesn't say it */
     public CreateBucket(
             Buckets existing,
-            BucketCreation buckets,
-            BucketChanges changes,
+            BucketService buckets,
             AccessLists lists,
             NewBuckets unsaid,
             Protections protections,
@@ -84,7 +82,7 @@ public final class CreateBucket implements Operation {
         this.access = access;
         this.existing = existing;
         this.buckets = buckets;
-        this.changes = changes;
+
         this.lists = lists;
         this.unsaid = unsaid;
         this.protections = protections;
@@ -132,10 +130,10 @@ public final class CreateBucket implements Operation {
                             .with(new BucketSetting.PublicAccess(PublicBlocks.atFirst(request.switches()))));
             if (list != null) {
                 // Until then only the owner has anything, and so it stays if this fails.
-                changes.put(bucket, DocumentKind.ACL, list.toXml());
+                buckets.put(bucket, DocumentKind.ACL, list.toXml());
             }
             if (!asked.tags().tags().isEmpty()) {
-                changes.put(bucket, DocumentKind.TAGGING, new Tagging(asked.tags()).toXml());
+                buckets.put(bucket, DocumentKind.TAGGING, new Tagging(asked.tags()).toXml());
             }
         } catch (RequestException e) {
             boolean owned = e.error() == RequestError.BUCKET_ALREADY_OWNED_BY_YOU;
@@ -223,9 +221,9 @@ public final class CreateBucket implements Operation {
             same = access.ask(new AccessQuestion(request, Set.of(PUT_ACL), request.target(), bucket, null)) != null;
         }
         if (same && list != null) {
-            changes.put(bucket, DocumentKind.ACL, list.toXml());
+            buckets.put(bucket, DocumentKind.ACL, list.toXml());
         } else if (same && settings.documents().containsKey(DocumentKind.ACL)) {
-            changes.remove(bucket, DocumentKind.ACL);
+            buckets.remove(bucket, DocumentKind.ACL);
         }
         return same;
     }

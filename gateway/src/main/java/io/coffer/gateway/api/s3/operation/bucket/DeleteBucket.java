@@ -10,7 +10,7 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
-import io.coffer.gateway.store.object.BucketCreation;
+import io.coffer.gateway.store.object.BucketService;
 import java.util.Set;
 
 /** Deletes a bucket that has no versions and no delete markers; uploads in progress are aborted. */
@@ -21,11 +21,11 @@ public final class DeleteBucket implements Operation {
     private static final int NO_CONTENT = 204;
 
     private final Buckets buckets;
-    private final BucketCreation lifecycle;
+    private final BucketService service;
 
-    public DeleteBucket(Buckets buckets, BucketCreation lifecycle) {
+    public DeleteBucket(Buckets buckets, BucketService service) {
         this.buckets = buckets;
-        this.lifecycle = lifecycle;
+        this.service = service;
     }
 
     @Override
@@ -36,7 +36,7 @@ public final class DeleteBucket implements Operation {
     @Override
     public S3Response handle(Request request) throws RequestException {
         try {
-            lifecycle.delete(buckets.of(request));
+            service.delete(buckets.of(request));
         } catch (RequestException e) {
             throw e.error() == RequestError.BUCKET_NOT_EMPTY ? e.with("BucketName", request.bucket()) : e;
         }

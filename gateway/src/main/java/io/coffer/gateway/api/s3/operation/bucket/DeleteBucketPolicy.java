@@ -10,10 +10,10 @@ import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.util.Set;
 
-/** Removes a bucket's policy; only its owner can. */
+/** Removes a bucket's policy. Only the owner may do so. */
 public final class DeleteBucketPolicy implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "DeleteBucketPolicy",
@@ -24,9 +24,9 @@ public final class DeleteBucketPolicy implements Operation {
     private static final int NO_CONTENT = 204;
 
     private final Buckets buckets;
-    private final BucketChanges changes;
+    private final BucketService changes;
 
-    public DeleteBucketPolicy(Buckets buckets, BucketChanges changes) {
+    public DeleteBucketPolicy(Buckets buckets, BucketService changes) {
         this.buckets = buckets;
         this.changes = changes;
     }

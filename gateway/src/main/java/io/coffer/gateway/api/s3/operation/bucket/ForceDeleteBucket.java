@@ -11,12 +11,12 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
-import io.coffer.gateway.store.object.BucketCreation;
+import io.coffer.gateway.store.object.BucketService;
 import java.util.Set;
 
 /**
- * Deletes a bucket with all that is in it: {@code DELETE ?force_delete=true} of the Kontenum and Wasabi dialect. What is empty is gone at
- * once; everything else goes in the background, and what is locked stays, and the bucket with it.
+ * Deletes a bucket with its contents: {@code DELETE ?force_delete=true} of the Kontenum and Wasabi dialect. An empty bucket is deleted at once, and
+ * any other in the background. Locked versions stay, and so does their bucket.
  */
 public final class ForceDeleteBucket implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
@@ -30,11 +30,11 @@ public final class ForceDeleteBucket implements Operation {
     private static final int NO_CONTENT = 204;
 
     private final Buckets buckets;
-    private final BucketCreation lifecycle;
+    private final BucketService service;
 
-    public ForceDeleteBucket(Buckets buckets, BucketCreation lifecycle) {
+    public ForceDeleteBucket(Buckets buckets, BucketService service) {
         this.buckets = buckets;
-        this.lifecycle = lifecycle;
+        this.service = service;
     }
 
     @Override
@@ -51,13 +51,13 @@ public final class ForceDeleteBucket implements Operation {
         }
         Bucket bucket = buckets.of(request);
         try {
-            lifecycle.delete(bucket);
+            service.delete(bucket);
             return S3Response.empty(NO_CONTENT, Headers.EMPTY);
         } catch (RequestException e) {
             if (e.error() != RequestError.BUCKET_NOT_EMPTY) {
                 throw e;
             }
-            lifecycle.purge(bucket);
+            service.purge(bucket);
             return S3Response.empty(ACCEPTED, Headers.EMPTY);
         }
     }

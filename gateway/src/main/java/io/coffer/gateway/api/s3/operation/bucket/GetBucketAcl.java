@@ -12,7 +12,7 @@ import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import java.util.Set;
 
-/** Tells who may do what with a bucket beside what its policy says. */
+/** Returns the ACL of a bucket. */
 public final class GetBucketAcl implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "GetBucketAcl", Route.of("GET", Route.Kind.BUCKET, "acl"), Set.of("s3:GetBucketAcl"), BodyPolicy.NONE);

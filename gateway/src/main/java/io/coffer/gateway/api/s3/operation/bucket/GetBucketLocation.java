@@ -13,7 +13,7 @@ import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.XmlWriter;
 import java.util.Set;
 
-/** Tells a bucket's region; {@code us-east-1} is told by saying nothing. */
+/** Returns a bucket's region; an empty element stands for {@code us-east-1}. */
 public final class GetBucketLocation implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "GetBucketLocation",

@@ -14,7 +14,7 @@ import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import java.util.Set;
 
-/** Tells a bucket's policy as its owner wrote it, and only its owner. */
+/** Returns a bucket's policy as it was written. Only the owner may read it. */
 public final class GetBucketPolicy implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "GetBucketPolicy",

@@ -14,7 +14,7 @@ import io.coffer.gateway.core.xml.XmlWriter;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import java.util.Set;
 
-/** Tells whether a bucket's policy lets everybody do anything. */
+/** Returns whether a bucket's policy is public. */
 public final class GetBucketPolicyStatus implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "GetBucketPolicyStatus",

@@ -11,10 +11,10 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.VersioningConfiguration;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.util.Set;
 
-/** Tells whether a bucket's versions are kept, which holds when it is told: a change that is under way is finished first. */
+/** Returns a bucket's versioning state. A change in progress is finished first, so the state is in effect. */
 public final class GetBucketVersioning implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "GetBucketVersioning",
@@ -23,9 +23,9 @@ public final class GetBucketVersioning implements Operation {
             BodyPolicy.NONE);
 
     private final Buckets buckets;
-    private final BucketChanges changes;
+    private final BucketService changes;
 
-    public GetBucketVersioning(Buckets buckets, BucketChanges changes) {
+    public GetBucketVersioning(Buckets buckets, BucketService changes) {
         this.buckets = buckets;
         this.changes = changes;
     }

@@ -13,7 +13,7 @@ import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.store.metadata.Protections;
 import java.util.Set;
 
-/** Tells whether a bucket is there, where, and how it is protected. */
+/** Returns whether a bucket exists, with its region and its protection policy. */
 public final class HeadBucket implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "HeadBucket", Route.of("HEAD", Route.Kind.BUCKET), Set.of("s3:ListBucket"), BodyPolicy.NONE);

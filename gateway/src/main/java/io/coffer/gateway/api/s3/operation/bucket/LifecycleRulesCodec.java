@@ -14,18 +14,18 @@ import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.xml.LifecycleConfiguration;
 import io.coffer.gateway.store.metadata.BucketDocuments;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of a bucket's objects with time.
+ * The lifecycle rules of a bucket.
  *
  * @param random a source for the calling thread
  */
-record LifecycleRulesCodec(BucketDocuments documents, BucketChanges changes, Supplier<RandomGenerator> random)
+record LifecycleRulesCodec(BucketDocuments documents, BucketService changes, Supplier<RandomGenerator> random)
         implements RemovableCodec<LifecycleRules> {
     @Override
     public LifecycleRules parse(ByteBuffer document, Request request) throws RequestException {

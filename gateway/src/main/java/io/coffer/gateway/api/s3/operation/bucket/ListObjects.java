@@ -19,7 +19,7 @@ import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketLister;
 import java.util.Set;
 
-/** Lists current objects, the first way: pages are continued by a marker, which is a name. */
+/** Lists current objects in the first version of the API, whose pages continue after a marker. */
 public final class ListObjects implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "ListObjects", Route.of("GET", Route.Kind.BUCKET), Set.of("s3:ListBucket"), BodyPolicy.NONE);

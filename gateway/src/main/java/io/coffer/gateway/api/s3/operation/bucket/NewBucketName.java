@@ -10,7 +10,7 @@ import io.coffer.gateway.core.switches.Choices.NameScope;
 import io.coffer.gateway.core.switches.Switch;
 
 /**
- * The name that a request asks for a new bucket, under the switches of its sender's account. What the switches say now stays with the bucket.
+ * The name that a request asks for a new bucket, under the switches of its sender's account. The bucket keeps the naming rules that apply at its creation.
  *
  * @param anyCase whether every spelling of the name will mean the bucket
  */

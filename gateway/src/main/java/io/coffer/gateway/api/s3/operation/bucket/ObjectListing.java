@@ -13,7 +13,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the three listings of objects ask in the same words. */
+/** The parameters that the three listings of objects share. */
 record ObjectListing(String prefix, @Nullable String delimiter, boolean urlEncoded, int limit) {
 
     static ObjectListing of(Request request) throws RequestException {

@@ -9,12 +9,12 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.xml.ObjectLockConfiguration;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Whether versions of a bucket can be locked, which is for good, and for how long new ones are. It holds when it is told. */
-record ObjectLockCodec(BucketChanges changes) implements ConfigurationCodec<ObjectLock> {
+/** Object Lock, which cannot be switched off again, and the default retention. A configuration is in effect by the time it is reported. */
+record ObjectLockCodec(BucketService changes) implements ConfigurationCodec<ObjectLock> {
     @Override
     public ObjectLock parse(ByteBuffer document, Request request) throws RequestException {
         return ObjectLockConfiguration.parse(document).lock();

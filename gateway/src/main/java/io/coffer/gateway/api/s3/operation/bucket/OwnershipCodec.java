@@ -11,15 +11,15 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.AccessControlPolicy;
 import io.coffer.gateway.core.xml.OwnershipControls;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose the objects are that others write into a bucket, and whether access control lists count there. Where it is taken back they are the
- * writers', and the lists count.
+ * Object ownership: it decides who owns the objects that other accounts write, and whether ACLs apply. Without it, writers own their objects and
+ * ACLs apply.
  */
-record OwnershipCodec(AccessLists lists, BucketChanges changes) implements SettingCodec<ObjectOwnership> {
+record OwnershipCodec(AccessLists lists, BucketService changes) implements SettingCodec<ObjectOwnership> {
     @Override
     public ObjectOwnership parse(ByteBuffer document, Request request) throws RequestException {
         return OwnershipControls.parse(document).ownership();

@@ -10,7 +10,7 @@ import io.coffer.gateway.core.policy.BucketPolicy;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 
-/** What the operations on policies have in common. */
+/** The steps that the operations on bucket policies share. */
 final class Policies {
     private Policies() {}
 

@@ -6,12 +6,12 @@ import io.coffer.common.metadata.bucket.PublicAccessBlock;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.PublicAccessBlockConfiguration;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** What is forbidden for a bucket of grants to the public, or of what comes of them; not what its account forbids. */
-record PublicAccessCodec(BucketChanges changes) implements SettingCodec<PublicAccessBlock> {
+/** The public access block of a bucket, apart from that of its account. */
+record PublicAccessCodec(BucketService changes) implements SettingCodec<PublicAccessBlock> {
     @Override
     public PublicAccessBlock parse(ByteBuffer document, Request request) throws RequestException {
         return PublicAccessBlockConfiguration.parse(document).block();

@@ -15,11 +15,11 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.AccessControlPolicy;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.io.IOException;
 import java.util.Set;
 
-/** Replaces the grants of a bucket, by a canned list, by headers or by a document. */
+/** Replaces the ACL of a bucket with a canned ACL, grant headers or a document. */
 public final class PutBucketAcl implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "PutBucketAcl",
@@ -28,10 +28,10 @@ public final class PutBucketAcl implements Operation {
             BodyPolicy.document(Limits.MAX_LIST_BYTES));
 
     private final Buckets buckets;
-    private final BucketChanges changes;
+    private final BucketService changes;
     private final AccessLists lists;
 
-    public PutBucketAcl(Buckets buckets, BucketChanges changes, AccessLists lists) {
+    public PutBucketAcl(Buckets buckets, BucketService changes, AccessLists lists) {
         this.buckets = buckets;
         this.changes = changes;
         this.lists = lists;

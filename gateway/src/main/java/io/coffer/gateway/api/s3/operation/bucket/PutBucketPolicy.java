@@ -18,13 +18,13 @@ import io.coffer.gateway.core.policy.BucketPolicy;
 import io.coffer.gateway.core.policy.MinioDialect;
 import io.coffer.gateway.core.policy.PrincipalName;
 import io.coffer.gateway.core.response.S3Response;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
-/** Gives a bucket a policy in the place of the one before; only its owner can. */
+/** Replaces a bucket's policy. Only the owner may do so. */
 public final class PutBucketPolicy implements Operation {
     /** The longest policy, which has twice as many bytes in UTF-16. */
     private static final int MAX_BYTES = 2 * BucketPolicy.MAX_BYTES + 2;
@@ -38,11 +38,11 @@ public final class PutBucketPolicy implements Operation {
     private static final int NO_CONTENT = 204;
 
     private final Buckets buckets;
-    private final BucketChanges changes;
+    private final BucketService changes;
     private final KnownAccounts accounts;
     private final PublicBlocks blocks;
 
-    public PutBucketPolicy(Buckets buckets, BucketChanges changes, KnownAccounts accounts, PublicBlocks blocks) {
+    public PutBucketPolicy(Buckets buckets, BucketService changes, KnownAccounts accounts, PublicBlocks blocks) {
         this.buckets = buckets;
         this.changes = changes;
         this.accounts = accounts;

@@ -14,7 +14,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.VersioningConfiguration;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.io.IOException;
 import java.util.Set;
 
@@ -27,9 +27,9 @@ public final class PutBucketVersioning implements Operation {
             BodyPolicy.document(Limits.MAX_SETTING_BYTES));
 
     private final Buckets buckets;
-    private final BucketChanges changes;
+    private final BucketService changes;
 
-    public PutBucketVersioning(Buckets buckets, BucketChanges changes) {
+    public PutBucketVersioning(Buckets buckets, BucketService changes) {
         this.buckets = buckets;
         this.changes = changes;
     }

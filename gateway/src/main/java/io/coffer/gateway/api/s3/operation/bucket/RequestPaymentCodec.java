@@ -6,7 +6,7 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.RequestPaymentConfiguration;
 import java.nio.ByteBuffer;
 
-/** Who pays for requests to a bucket, which can only be its owner, so that nothing of it is kept. */
+/** The payer of requests to a bucket. It is always the owner, so nothing is stored. */
 record RequestPaymentCodec() implements ConfigurationCodec<RequestPaymentCodec.Owner> {
     /** The only payer there is. */
     record Owner() {}

@@ -19,7 +19,7 @@ import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.Tagging;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,10 +37,10 @@ public final class ResourceTags {
 
     private final MetadataService metadata;
     private final Buckets buckets;
-    private final BucketChanges changes;
+    private final BucketService changes;
     private final TaggingCodec stored;
 
-    public ResourceTags(MetadataService metadata, Buckets buckets, BucketDocuments documents, BucketChanges changes) {
+    public ResourceTags(MetadataService metadata, Buckets buckets, BucketDocuments documents, BucketService changes) {
         this.metadata = metadata;
         this.buckets = buckets;
         this.changes = changes;

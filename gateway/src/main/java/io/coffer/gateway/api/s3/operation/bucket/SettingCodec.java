@@ -4,12 +4,12 @@ import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import org.jspecify.annotations.Nullable;
 
 /** A configuration that is kept as one of a bucket's settings. */
 interface SettingCodec<T> extends RemovableCodec<T> {
-    BucketChanges changes();
+    BucketService changes();
 
     /** @param value null where the configuration is taken back */
     BucketSetting setting(@Nullable T value);

@@ -7,12 +7,12 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.TagSet;
 import io.coffer.gateway.core.xml.Tagging;
 import io.coffer.gateway.store.metadata.BucketDocuments;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The tags of a bucket; one without any is as if it never had some. */
-record TaggingCodec(BucketDocuments documents, BucketChanges changes) implements RemovableCodec<Tagging> {
+/** The tags of a bucket. An empty set is the same as no configuration. */
+record TaggingCodec(BucketDocuments documents, BucketService changes) implements RemovableCodec<Tagging> {
     @Override
     public Tagging parse(ByteBuffer document, Request request) throws RequestException {
         return Tagging.parse(document, TagSet.Kind.BUCKET);

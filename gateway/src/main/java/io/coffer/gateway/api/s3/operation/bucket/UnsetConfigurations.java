@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Configurations of buckets that nobody can set yet. Tools that manage buckets read all of them before they change one, and delete them or
- * switch them off whether there are any or not; they take anything but S3's own answers for a failure.
+ * Bucket configurations that cannot be set yet. Management tools read, delete and disable all configurations whether they exist or not, and treat
+ * any response but S3's own as a failure.
  */
 final class UnsetConfigurations {
     private static final String CANT_BE_SET = "always reports that nothing is configured";

@@ -6,12 +6,12 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.WebsiteConfiguration;
 import io.coffer.gateway.store.metadata.BucketDocuments;
-import io.coffer.gateway.store.object.BucketChanges;
+import io.coffer.gateway.store.object.BucketService;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** How a bucket is served as a website. */
-record WebsiteCodec(BucketDocuments documents, BucketChanges changes) implements RemovableCodec<WebsiteConfiguration> {
+record WebsiteCodec(BucketDocuments documents, BucketService changes) implements RemovableCodec<WebsiteConfiguration> {
     @Override
     public WebsiteConfiguration parse(ByteBuffer document, Request request) throws RequestException {
         return WebsiteConfiguration.parse(document);

@@ -1,13 +1,9 @@
 package io.coffer.gateway.api.s3.operation.multipart;
 
 import io.coffer.common.id.UploadId;
-import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.UploadIds;
 import io.coffer.gateway.api.s3.operation.Buckets;
-import io.coffer.gateway.api.s3.operation.ObjectErrors;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
@@ -16,10 +12,10 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.Keys;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.Set;
 
-/** Ends an upload without an object; its parts' space comes back. */
+/** Ends an upload without an object, and frees the space of its parts. */
 public final class AbortMultipartUpload implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "AbortMultipartUpload",
@@ -29,11 +25,11 @@ public final class AbortMultipartUpload implements Operation {
 
     private static final int NO_CONTENT = 204;
 
-    private final MetadataService metadata;
+    private final ObjectService objects;
     private final Buckets buckets;
 
-    public AbortMultipartUpload(MetadataService metadata, Buckets buckets) {
-        this.metadata = metadata;
+    public AbortMultipartUpload(ObjectService objects, Buckets buckets) {
+        this.objects = objects;
         this.buckets = buckets;
     }
 
@@ -47,12 +43,7 @@ public final class AbortMultipartUpload implements Operation {
         String key = request.key();
         Keys.check(key);
         UploadId id = UploadIds.of(request.query());
-        Bucket bucket = buckets.of(request);
-        try {
-            metadata.submit(bucket, key, partition -> new UploadCommand.AbortUpload(partition, key, id));
-        } catch (RefusedException e) {
-            throw ObjectErrors.refused(e, key, id.toString());
-        }
+        objects.uploads().abort(buckets.of(request), key, id);
         return S3Response.empty(NO_CONTENT, Headers.EMPTY);
     }
 }

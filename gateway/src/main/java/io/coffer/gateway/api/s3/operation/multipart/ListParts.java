@@ -1,19 +1,16 @@
 package io.coffer.gateway.api.s3.operation.multipart;
 
 import io.coffer.common.id.UploadId;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.upload.ObjectPart;
 import io.coffer.common.metadata.upload.PartsPage;
 import io.coffer.common.metadata.upload.Upload;
-import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.access.grants.Owners;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.UploadIds;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.ExpiryHeaders;
 import io.coffer.gateway.api.s3.operation.ListParameters;
-import io.coffer.gateway.api.s3.operation.ObjectErrors;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
@@ -25,10 +22,12 @@ import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.ListPartsResult;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectLookup;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.List;
 import java.util.Set;
 
-/** Lists the parts that an upload has. */
+/** Lists the parts of an upload in progress. */
 public final class ListParts implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "ListParts",
@@ -38,13 +37,13 @@ public final class ListParts implements Operation {
 
     private final MetadataService metadata;
     private final Buckets buckets;
-    private final Uploads uploads;
+    private final ObjectLookup lookup;
     private final ExpiryHeaders expiry;
 
-    public ListParts(MetadataService metadata, Buckets buckets, ExpiryHeaders expiry) {
+    public ListParts(MetadataService metadata, ObjectService objects, Buckets buckets, ExpiryHeaders expiry) {
         this.metadata = metadata;
         this.buckets = buckets;
-        this.uploads = new Uploads(metadata);
+        this.lookup = objects.lookup();
         this.expiry = expiry;
     }
 
@@ -65,10 +64,10 @@ public final class ListParts implements Operation {
         List<ObjectPart> parts = List.of();
         boolean truncated = false;
         if (limit == 0) {
-            upload = uploads.find(bucket, key, id);
+            upload = lookup.requireUpload(bucket, key, id);
         } else {
-            PartsPage page = page(bucket, key, id, marker, limit);
-            upload = page.upload() == null ? uploads.find(bucket, key, id) : page.upload();
+            PartsPage page = lookup.uploadedParts(bucket, key, id, marker, limit);
+            upload = page.upload() == null ? lookup.requireUpload(bucket, key, id) : page.upload();
             parts = page.parts();
             truncated = page.truncated();
         }
@@ -89,14 +88,5 @@ public final class ListParts implements Operation {
                                 truncated,
                                 parts)
                         .toXml(XmlStyles.of(request)));
-    }
-
-    private PartsPage page(Bucket bucket, String key, UploadId id, int marker, int limit) throws RequestException {
-        try {
-            return metadata.query(
-                    bucket, key, partition -> new UploadQuery.ListParts(partition, key, id, marker, limit));
-        } catch (RefusedException e) {
-            throw ObjectErrors.refused(e, key, id.toString());
-        }
     }
 }

@@ -1,26 +1,21 @@
 package io.coffer.gateway.api.s3.operation.multipart;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.checksum.Checksummer;
-import io.coffer.common.checksum.Md5;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.Upload;
-import io.coffer.gateway.api.s3.operation.ChecksumRequest;
 import io.coffer.gateway.api.s3.operation.PartNumbers;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.xml.CompleteRequest.Part;
+import io.coffer.gateway.store.payload.ChecksumNames;
 import io.coffer.gateway.store.payload.ExpectedDigests;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of which a client wants an upload to be completed. */
+/** The parts that a request for a completion names. */
 record NamedParts(List<Part> parts) {
     /** What can be told without knowing the upload: the parts ascend, and each has one checksum at most. */
     void check(UploadId id) throws RequestException {
@@ -70,7 +65,7 @@ record NamedParts(List<Part> parts) {
             if (upload.checksumType() == StoredChecksum.Type.COMPOSITE) {
                 throw new RequestException(
                         RequestError.INVALID_REQUEST,
-                        "The upload was created using a " + ChecksumRequest.lower(algorithm)
+                        "The upload was created using a " + ChecksumNames.lower(algorithm)
                                 + " checksum. The complete request must include the checksum for each part. It was missing"
                                 + " for part " + part.number() + " in the request.");
             }
@@ -78,7 +73,7 @@ record NamedParts(List<Part> parts) {
                 throw new RequestException(
                         RequestError.BAD_DIGEST,
                         "The "
-                                + ChecksumRequest.lower(
+                                + ChecksumNames.lower(
                                         part.checksums().keySet().iterator().next())
                                 + " you specified for part " + part.number() + " did not match what we received.");
             }
@@ -106,25 +101,5 @@ record NamedParts(List<Part> parts) {
                 upload.checksumAlgorithm() == null ? ChecksumAlgorithm.DEFAULT : upload.checksumAlgorithm();
         String value = part.checksums().get(kept);
         return value == null ? null : new StoredChecksum(kept, StoredChecksum.Type.FULL_OBJECT, value);
-    }
-
-    /** The ETag of an object that consists of these parts; empty if there can be none. */
-    String etag() {
-        Checksummer md5 = Md5.newChecksummer();
-        try {
-            for (Part part : parts) {
-                md5.update(ByteBuffer.wrap(HexFormat.of().parseHex(part.etag())));
-            }
-        } catch (IllegalArgumentException e) {
-            return "";
-        }
-        return HexFormat.of().formatHex(md5.digest()) + "-" + parts.size();
-    }
-
-    /** The part that a refusal names. */
-    Optional<Part> numbered(String number) {
-        return parts.stream()
-                .filter(part -> Integer.toString(part.number()).equals(number))
-                .findFirst();
     }
 }

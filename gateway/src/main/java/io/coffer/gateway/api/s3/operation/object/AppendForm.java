@@ -6,16 +6,16 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.AppendableObjects;
 import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.store.object.AppendRules;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a request asks for an append. The four dialects differ in how they name the place and in what their answers say.
+ * The way in which a request asks for an append. The four dialects differ in how they name the offset and in their response headers.
  *
- * @param offset the size that the object must have, or {@link #ANYWHERE}
+ * @param offset the size that the object must have, or {@link AppendRules#ANYWHERE}
  */
 record AppendForm(Dialect dialect, long offset) {
-    /** The offset that fits every object. */
-    static final long ANYWHERE = -1;
 
     /** Amazon's header for the size that the object must have. */
     static final String OFFSET = "x-amz-write-offset-bytes";
@@ -44,7 +44,7 @@ record AppendForm(Dialect dialect, long offset) {
         if (offset != null) {
             return new AppendForm(Dialect.AMAZON, number(OFFSET, offset));
         }
-        return atTheEnd ? new AppendForm(Dialect.ECS, ANYWHERE) : null;
+        return atTheEnd ? new AppendForm(Dialect.ECS, AppendRules.ANYWHERE) : null;
     }
 
     /** The form of a {@code PUT ?append}. */
@@ -52,7 +52,7 @@ record AppendForm(Dialect dialect, long offset) {
         AppendForm byHeaders = ofPut(request);
         String position = request.query().first(POSITION);
         if (position == null) {
-            return byHeaders == null ? new AppendForm(Dialect.KONTENUM, ANYWHERE) : byHeaders;
+            return byHeaders == null ? new AppendForm(Dialect.KONTENUM, AppendRules.ANYWHERE) : byHeaders;
         }
         if (request.headers().contains(OFFSET)) {
             throw RequestException.invalidArgument("Give a position or a write offset, not both.", POSITION, position);
@@ -77,8 +77,14 @@ record AppendForm(Dialect dialect, long offset) {
         return dialect == Dialect.CEPH ? AppendableObjects.marked(given) : given;
     }
 
-    /** The refusal of an append to an object that has this size, and not the one that the request names. */
-    RequestException wrongOffset(long size) {
+    /** Only Amazon's dialect insists on the object's checksum algorithm. */
+    AppendRules rules(Switches switches) {
+        boolean onlyAppendable = dialect == Dialect.CEPH && AppendableObjects.areTheOnlyOnes(switches);
+        return new AppendRules(offset, onlyAppendable, dialect == Dialect.AMAZON, this::wrongOffset);
+    }
+
+    /** The error for an object that has this size, and not the one that the request names. */
+    private RequestException wrongOffset(long size) {
         return dialect == Dialect.CEPH
                 ? new RequestException(RequestError.POSITION_NOT_EQUAL_TO_LENGTH)
                         .withHeader(AppendableObjects.NEXT_POSITION, Long.toString(size))

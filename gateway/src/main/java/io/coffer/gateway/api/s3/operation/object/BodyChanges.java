@@ -11,18 +11,18 @@ import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.http.Headers;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectService;
 
-/** Changes of versions that stand in bodies, and which policies may allow or deny for what they are. */
+/** Authorises and makes a change of a version that is described in the request's body, where policies may examine it. */
 final class BodyChanges {
     private final Buckets buckets;
     private final AccessCheck access;
     private final ObjectVersions versions;
 
-    BodyChanges(MetadataService metadata, Buckets buckets, AccessCheck access) {
+    BodyChanges(ObjectService objects, Buckets buckets, AccessCheck access) {
         this.buckets = buckets;
         this.access = access;
-        this.versions = new ObjectVersions(metadata, buckets);
+        this.versions = new ObjectVersions(objects, buckets);
     }
 
     /** Makes the change if it is allowed; the headers name the version. */

@@ -1,14 +1,10 @@
 package io.coffer.gateway.api.s3.operation.object;
 
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.CompleteReply;
 import io.coffer.common.metadata.object.ComposeSource;
 import io.coffer.common.metadata.object.ObjectAttributes;
-import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.WriteCondition;
-import io.coffer.gateway.access.encryption.ObjectEncryption;
-import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Documents;
@@ -18,7 +14,7 @@ import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.ExpiryHeaders;
 import io.coffer.gateway.api.s3.operation.Limits;
-import io.coffer.gateway.api.s3.operation.ObjectErrors;
+import io.coffer.gateway.api.s3.operation.NewObjects;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
@@ -32,17 +28,14 @@ import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.ComposeRequest;
-import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.object.WriteEncryption;
+import io.coffer.gateway.store.object.NewObject;
+import io.coffer.gateway.store.object.ObjectService;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Makes an object of others of the bucket, one behind the other, without copying their bytes: {@code PUT ?compose} of the Kontenum and
- * Wasabi dialect. What the others are is decided in the moment in which the object is made.
- */
+/** Concatenates objects of a bucket into a new one without copying their bytes: {@code PUT ?compose} of the Kontenum and Wasabi dialect. */
 public final class ComposeObject implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "ComposeObject",
@@ -53,25 +46,18 @@ public final class ComposeObject implements Operation {
     private static final Set<String> READ = Set.of("s3:GetObject");
     private static final Set<String> READ_VERSION = Set.of("s3:GetObjectVersion");
 
-    private final MetadataService metadata;
+    private final ObjectService objects;
     private final Buckets buckets;
-    private final AccessLists lists;
+    private final NewObjects described;
     private final AccessCheck access;
-    private final ObjectEncryption encryption;
     private final ExpiryHeaders expiry;
 
     public ComposeObject(
-            MetadataService metadata,
-            Buckets buckets,
-            AccessLists lists,
-            AccessCheck access,
-            ObjectEncryption encryption,
-            ExpiryHeaders expiry) {
-        this.metadata = metadata;
+            ObjectService objects, Buckets buckets, NewObjects described, AccessCheck access, ExpiryHeaders expiry) {
+        this.objects = objects;
         this.buckets = buckets;
-        this.lists = lists;
+        this.described = described;
         this.access = access;
-        this.encryption = encryption;
         this.expiry = expiry;
     }
 
@@ -90,31 +76,21 @@ public final class ComposeObject implements Operation {
         WriteCondition condition = request.write().condition();
         ComposeRequest document = ComposeRequest.parse(Documents.readRequired(request));
         Bucket bucket = buckets.of(request);
-        AccessLists.Written written = lists.ofWrite(request, bucket);
-        WriteEncryption chosen = encryption.ofWrite(request, bucket);
-        ObjectAttributes attributes = written.onto(plain).withEncryption(chosen.encryption());
+        NewObject object = described.of(request, bucket, plain, condition);
         List<ComposeSource> sources = new ArrayList<>(document.components().size());
         for (ComposeRequest.Component component : document.components()) {
             sources.add(source(request, bucket, component));
         }
-        try {
-            CompleteReply reply = metadata.submit(
-                    bucket,
-                    key,
-                    partition -> new ObjectCommand.ComposeObject(
-                            partition, key, written.owner(), sources, attributes, condition, bucket.versioning()));
-            Headers.Builder response = Appends.response(reply, chosen);
-            expiry.ofObject(bucket, key, reply.size(), attributes.tags(), reply.modifiedMillis(), response);
-            return S3Response.empty(200, response.build());
-        } catch (RefusedException e) {
-            throw refused(e, key, condition);
-        }
+        CompleteReply reply = objects.compose(object, sources);
+        Headers.Builder response = Appends.response(reply, object.encryption());
+        expiry.ofObject(bucket, key, reply.size(), plain.tags(), reply.modifiedMillis(), response);
+        return S3Response.empty(200, response.build());
     }
 
     private ComposeSource source(Request request, Bucket bucket, ComposeRequest.Component component)
             throws RequestException {
         Keys.check(component.name());
-        SameGroup.require(bucket, request.key(), component.name());
+        ObjectService.requireSamePartition(bucket, request.key(), component.name());
         Permit permit = access.require(new AccessQuestion(
                 request,
                 component.versionId() == null ? READ : READ_VERSION,
@@ -122,23 +98,12 @@ public final class ComposeObject implements Operation {
                 bucket,
                 component.versionId()));
         if (permit instanceof Permit.Nothing) {
-            // What comes in between was not decided about.
+            // The permit does not cover a version that is written meanwhile.
             throw new RequestException(RequestError.NO_SUCH_KEY).with("Key", component.name());
         }
         String etag = component.etag() == null
                 ? ""
                 : String.join(",", EntityTags.parse(component.etag()).strongValues());
         return new ComposeSource(component.name(), permit.selector(VersionIds.of(component.versionId())), etag);
-    }
-
-    /** What is missing or isn't as it should be is a source, except where the condition is on the object to be made. */
-    private static RequestException refused(RefusedException refused, String key, WriteCondition condition) {
-        return switch (refused.refusal()) {
-            case NO_SUCH_KEY, NO_SUCH_VERSION, SOURCE_CONDITION_FAILED -> {
-                RequestException error = ObjectErrors.refused(refused, key, condition);
-                yield refused.detail().isEmpty() ? error : error.with("Key", refused.detail());
-            }
-            default -> ObjectErrors.refused(refused, key, condition);
-        };
     }
 }

@@ -1,14 +1,10 @@
 package io.coffer.gateway.api.s3.operation.object;
 
 import io.coffer.common.checksum.ChecksumAlgorithm;
-import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectAttributes;
-import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.PutReply;
-import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.grants.AccessLists;
@@ -17,8 +13,6 @@ import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.ChecksumRequest;
 import io.coffer.gateway.api.s3.operation.CopySources;
 import io.coffer.gateway.api.s3.operation.ExpiryHeaders;
-import io.coffer.gateway.api.s3.operation.Limits;
-import io.coffer.gateway.api.s3.operation.ObjectErrors;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
@@ -34,24 +28,21 @@ import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.CopyResult;
-import io.coffer.gateway.store.compression.Compressibility;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.Committed;
+import io.coffer.gateway.store.object.Copied;
 import io.coffer.gateway.store.object.CopyEncryption;
-import io.coffer.gateway.store.object.ObjectCopier;
+import io.coffer.gateway.store.object.NewObject;
+import io.coffer.gateway.store.object.ObjectCopy;
+import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.object.SourceVersion;
-import io.coffer.gateway.store.object.StoredBody;
-import io.coffer.gateway.store.payload.BodyDigests;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies an object, where that is possible without copying its bytes: the new version shares the source's extents. The bytes are read
- * when the copy needs a checksum that the source doesn't have, and written anew where nothing can be shared.
- *
- * <p>A copy keeps its source's ETag, also that of a multipart object, unless it needs such a checksum; then it is the bytes' MD5. Where
- * the bytes are is not to be seen in it. Where ETags are no MD5, because of a key, a copy with other encryption has one of its own.
+ * Copies an object, with its attributes and tags or with those of the request. A copy that must read the bytes may take long, so its response can
+ * begin before it ends.
  */
 public final class CopyObject implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
@@ -60,42 +51,28 @@ public final class CopyObject implements Operation {
             Set.of("s3:PutObject"),
             BodyPolicy.NONE);
 
-    /** How often a copy starts again because its source was replaced meanwhile. */
-    private static final int MAX_ATTEMPTS = 4;
-
-    /**
-     * A copy of an object that was appended to more often is written anew, so that more can be appended to the copy, as Amazon's TooManyParts
-     * advises. Others share their pieces, and the limit of 10,000 with them.
-     */
-    private static final int MAX_SHARED_PIECES = 1000;
-
     private static final String METADATA_DIRECTIVE = "x-amz-metadata-directive";
     private static final String TAGGING_DIRECTIVE = "x-amz-tagging-directive";
 
-    private final MetadataService metadata;
+    private final ObjectService objects;
     private final Buckets buckets;
     private final AccessLists lists;
     private final CopySources sources;
-    private final ObjectCopier copier;
     private final ObjectEncryption encryption;
-    private final EarlyCondition early;
     private final ExpiryHeaders expiry;
 
     public CopyObject(
-            MetadataService metadata,
+            ObjectService objects,
             Buckets buckets,
             AccessLists lists,
             CopySources sources,
-            ObjectCopier copier,
             ObjectEncryption encryption,
             ExpiryHeaders expiry) {
-        this.metadata = metadata;
+        this.objects = objects;
         this.buckets = buckets;
         this.lists = lists;
         this.sources = sources;
-        this.copier = copier;
         this.encryption = encryption;
-        this.early = new EarlyCondition(metadata);
         this.expiry = expiry;
     }
 
@@ -119,30 +96,23 @@ public final class CopyObject implements Operation {
         boolean replaceTags = isReplace(headers, TAGGING_DIRECTIVE, "Unknown tagging directive.");
         ObjectAttributes attributes = request.write().attributes();
         ChecksumAlgorithm algorithm = ChecksumRequest.algorithm(headers);
-        ChecksumRequest.requireStorable(algorithm, metadata);
+        objects.requireStorable(algorithm);
         WriteCondition condition = request.write().condition();
         Bucket bucket = buckets.of(request);
         AccessLists.Written written = lists.ofWrite(request, bucket);
         Change change = new Change(replace, replaceTags, attributes, written, algorithm, condition);
-        SourceVersion source = open(request, bucket, change);
-        CopyEncryption encrypted = encryption.ofCopy(request, bucket, source.version());
-        checkChangesAnything(request, source, bucket, change, encrypted);
-        if (change.mustRead(source.version()) || !copier.shares(source, bucket, request.key(), encrypted)) {
-            early.check(bucket, request.key(), change.condition());
-            return new S3Response(
-                    200, known(encrypted), new S3Response.Content.Slow(() -> copy(request, bucket, source, change)));
+        ObjectCopy plan = plan(request, bucket, change);
+        checkChangesAnything(request, plan, change);
+        if (objects.prepareCopy(plan)) {
+            // These headers are sent even if the copy takes so long that the response must begin first.
+            Headers.Builder known = new Headers.Builder();
+            plan.target().encryption().write(known);
+            return new S3Response(200, known.build(), new S3Response.Content.Slow(() -> copy(request, plan, change)));
         }
-        return copy(request, bucket, source, change);
+        return copy(request, plan, change);
     }
 
-    /** What a client is told even if the copy takes so long that the answer has to begin before. */
-    private static Headers known(CopyEncryption encrypted) {
-        Headers.Builder known = new Headers.Builder();
-        encrypted.chosen().write(known);
-        return known.build();
-    }
-
-    /** What the request wants of the copy. */
+    /** The differences between the source and its copy that the request asks for. */
     private record Change(
             boolean replacesAttributes,
             boolean replacesTags,
@@ -157,37 +127,21 @@ public final class CopyObject implements Operation {
             return written.onto(kept.withTags(
                     replacesTags ? attributes.tags() : source.attributes().tags()));
         }
-
-        /** The algorithm of the copy's checksum; null for none. */
-        @Nullable
-        ChecksumAlgorithm checksumOf(ObjectVersion source) {
-            if (algorithm != null) {
-                return algorithm;
-            }
-            return source.checksum() == null ? null : source.checksum().algorithm();
-        }
-
-        /** A checksum of the whole object stays true of its copy; that of its parts does not. */
-        boolean mustRead(ObjectVersion source) {
-            if (isScattered(source)) {
-                return true;
-            }
-            ChecksumAlgorithm wanted = checksumOf(source);
-            StoredChecksum there = source.checksum();
-            return wanted != null
-                    && (there == null
-                            || there.algorithm() != wanted
-                            || there.type() != StoredChecksum.Type.FULL_OBJECT);
-        }
     }
 
-    private SourceVersion open(Request request, Bucket bucket, Change change) throws RequestException {
-        return change.replacesTags() ? sources.open(request) : sources.openWithTags(request, bucket);
-    }
-
-    /** Whether it consists of very many pieces and can be written anew. */
-    private static boolean isScattered(ObjectVersion source) {
-        return source.pieces() > MAX_SHARED_PIECES && source.size() <= Limits.MAX_PUT_BYTES;
+    /** Finds and authorises the source, and chooses the encryption. */
+    private ObjectCopy plan(Request request, Bucket bucket, Change change) throws RequestException {
+        SourceVersion source = change.replacesTags() ? sources.open(request) : sources.openWithTags(request, bucket);
+        CopyEncryption encrypted = encryption.ofCopy(request, bucket, source.version());
+        NewObject target = new NewObject(
+                bucket,
+                request.key(),
+                change.written().owner(),
+                change.attributesOf(source.version()),
+                encrypted.chosen(),
+                change.condition(),
+                request.switches());
+        return new ObjectCopy(source, encrypted.keys(), target, change.algorithm());
     }
 
     private static boolean isReplace(Headers headers, String header, String message) throws RequestException {
@@ -200,10 +154,9 @@ public final class CopyObject implements Operation {
         };
     }
 
-    private static void checkChangesAnything(
-            Request request, SourceVersion source, Bucket target, Change change, CopyEncryption encrypted)
-            throws RequestException {
-        boolean same = source.bucket().id().equals(target.id())
+    private static void checkChangesAnything(Request request, ObjectCopy plan, Change change) throws RequestException {
+        SourceVersion source = plan.source();
+        boolean same = source.bucket().id().equals(plan.target().bucket().id())
                 && source.name().key().equals(request.key())
                 && source.version().latest();
         boolean changes = change.replacesAttributes()
@@ -211,7 +164,7 @@ public final class CopyObject implements Operation {
                 || request.write().asksForEncryption()
                 || !Objects.equals(
                         source.version().attributes().encryption(),
-                        encrypted.chosen().encryption())
+                        plan.target().encryption().encryption())
                 || request.headers().contains(StorageClasses.HEADER)
                 || request.headers().contains(ContentHeaders.WEBSITE_REDIRECT);
         if (same && !changes) {
@@ -222,83 +175,20 @@ public final class CopyObject implements Operation {
         }
     }
 
-    private S3Response copy(Request request, Bucket bucket, SourceVersion first, Change change)
-            throws RequestException, IOException {
-        SourceVersion source = first;
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return commit(request, bucket, source, change);
-            } catch (RefusedException e) {
-                if (e.refusal() != Refusal.SOURCE_CHANGED || attempt == MAX_ATTEMPTS) {
-                    throw ObjectErrors.refused(e, request.key(), change.condition());
-                }
-                source = open(request, bucket, change);
-            }
-        }
-    }
+    private S3Response copy(Request request, ObjectCopy plan, Change change) throws RequestException, IOException {
+        Bucket bucket = plan.target().bucket();
+        Copied<ObjectCopy, PutReply> copied = objects.copy(plan, () -> plan(request, bucket, change));
 
-    private S3Response commit(Request request, Bucket bucket, SourceVersion source, Change change)
-            throws RefusedException, RequestException, IOException {
-        String key = request.key();
-        ObjectVersion version = source.version();
-        CopyEncryption encrypted = encryption.ofCopy(request, bucket, version);
-        boolean shares = copier.shares(source, bucket, key, encrypted);
-        long size = version.size();
-        if (size > Limits.MAX_PUT_BYTES && !shares) {
-            throw new RequestException(
-                    RequestError.INVALID_REQUEST,
-                    "The specified copy source is larger than the maximum allowable size for a copy source: "
-                            + Limits.MAX_PUT_BYTES);
-        }
-        boolean scattered = isScattered(version);
-        ChecksumAlgorithm wanted = change.checksumOf(version);
-        if (scattered && wanted == null) {
-            wanted = ChecksumAlgorithm.DEFAULT;
-        }
-        ObjectAttributes attributes =
-                change.attributesOf(version).withEncryption(encrypted.chosen().encryption());
-        ObjectCopier.Target target = new ObjectCopier.Target(
-                bucket, key, Compressibility.isWorthTrying(request.switches(), attributes, metadata));
-        try (BodyDigests digests = change.mustRead(version) || encrypted.needsMd5(version)
-                        ? new BodyDigests(
-                                size, encrypted.chosen().hasMd5Tags(), wanted == null ? Set.of() : Set.of(wanted))
-                        : null;
-                StoredBody stored = scattered && digests != null
-                        ? copier.gather(source, target, encrypted, digests)
-                        : copier.take(source, 0, size, target, encrypted, digests)) {
-            String etag = etag(version, encrypted, shares && !scattered, digests);
-            StoredChecksum checksum = digests == null || wanted == null ? version.checksum() : digests.stored(wanted);
-            PutReply reply = stored.commit(() -> metadata.submit(
-                    bucket,
-                    key,
-                    partition -> new ObjectCommand.PutObject(
-                            partition,
-                            key,
-                            change.written().owner(),
-                            etag,
-                            size,
-                            checksum,
-                            attributes,
-                            stored.payload(),
-                            change.condition(),
-                            bucket.versioning())));
-            Headers.Builder response = new Headers.Builder();
-            source.writeVersion(response);
-            encrypted.chosen().write(response);
-            VersionIds.write(bucket, reply.version(), reply.nullVersion(), response);
-            expiry.ofObject(bucket, key, size, attributes.tags(), reply.modifiedMillis(), response);
-            return S3Response.xml(
-                    200,
-                    response.build(),
-                    new CopyResult(etag, reply.modifiedMillis(), checksum).objectToXml(XmlStyles.of(request)));
-        }
-    }
-
-    private static String etag(
-            ObjectVersion source, CopyEncryption encrypted, boolean shares, @Nullable BodyDigests digests) {
-        if (!encrypted.chosen().hasMd5Tags()) {
-            return shares ? source.etag() : encrypted.chosen().randomTag();
-        }
-        return digests == null ? source.etag() : digests.md5Hex();
+        NewObject target = copied.plan().target();
+        Committed<PutReply> written = copied.written();
+        PutReply reply = written.reply();
+        Headers.Builder response = new Headers.Builder();
+        copied.plan().source().writeVersion(response);
+        target.encryption().write(response);
+        VersionIds.write(bucket, reply.version(), reply.nullVersion(), response);
+        expiry.ofObject(
+                bucket, target.key(), written.size(), target.attributes().tags(), reply.modifiedMillis(), response);
+        CopyResult result = new CopyResult(written.etag(), reply.modifiedMillis(), written.checksum());
+        return S3Response.xml(200, response.build(), result.objectToXml(XmlStyles.of(request)));
     }
 }

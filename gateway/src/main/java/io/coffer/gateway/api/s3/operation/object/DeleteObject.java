@@ -1,16 +1,12 @@
 package io.coffer.gateway.api.s3.operation.object;
 
-import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.DeleteReply;
 import io.coffer.common.metadata.object.DeleteTarget;
-import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.DeleteConditions;
-import io.coffer.gateway.api.s3.operation.ObjectErrors;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
@@ -20,21 +16,21 @@ import io.coffer.gateway.core.header.Keys;
 import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.Set;
 
-/** Deletes an object or a version; deleting what isn't there succeeds. */
+/** Deletes an object or a version. Deleting a missing one succeeds. */
 public final class DeleteObject implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "DeleteObject", Route.of("DELETE", Route.Kind.OBJECT), Set.of("s3:DeleteObject"), BodyPolicy.NONE);
 
     private static final int NO_CONTENT = 204;
 
-    private final MetadataService metadata;
+    private final ObjectService objects;
     private final Buckets buckets;
 
-    public DeleteObject(MetadataService metadata, Buckets buckets) {
-        this.metadata = metadata;
+    public DeleteObject(ObjectService objects, Buckets buckets) {
+        this.objects = objects;
         this.buckets = buckets;
     }
 
@@ -52,21 +48,7 @@ public final class DeleteObject implements Operation {
         DeleteTarget target = DeleteConditions.target(key, version, request.headers());
         Bucket bucket = buckets.of(request);
         DeleteConditions.refuseBypass(request.headers(), bucket);
-        DeleteReply reply;
-        try {
-            reply = metadata.submit(
-                    bucket,
-                    key,
-                    partition ->
-                            new ObjectCommand.DeleteObject(partition, target, bucket.versioning(), bucket.owner()));
-            if (reply.refusal() != null) {
-                throw new RefusedException(reply.refusal());
-            }
-        } catch (RefusedException e) {
-            throw e.refusal() == Refusal.PRECONDITION_FAILED
-                    ? DeleteConditions.failed(target)
-                    : ObjectErrors.refused(e, key, target.condition());
-        }
+        DeleteReply reply = objects.delete(bucket, target);
         Headers.Builder response = new Headers.Builder();
         if (reply.deleteMarker()) {
             response.add("x-amz-delete-marker", "true");

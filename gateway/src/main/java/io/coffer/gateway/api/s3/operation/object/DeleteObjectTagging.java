@@ -10,11 +10,11 @@ import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.response.S3Response;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.Map;
 import java.util.Set;
 
-/** Takes all tags off a version; it needn't have any. */
+/** Removes all tags from a version, if it has any. */
 public final class DeleteObjectTagging implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "DeleteObjectTagging",
@@ -26,8 +26,8 @@ public final class DeleteObjectTagging implements Operation {
 
     private final ObjectVersions versions;
 
-    public DeleteObjectTagging(MetadataService metadata, Buckets buckets) {
-        this.versions = new ObjectVersions(metadata, buckets);
+    public DeleteObjectTagging(ObjectService objects, Buckets buckets) {
+        this.versions = new ObjectVersions(objects, buckets);
     }
 
     @Override

@@ -1,12 +1,9 @@
 package io.coffer.gateway.api.s3.operation.object;
 
 import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.object.DeleteReply;
 import io.coffer.common.metadata.object.DeleteTarget;
-import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.AccessQuestion;
@@ -29,25 +26,20 @@ import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.DeleteRequest;
 import io.coffer.gateway.core.xml.DeleteResult;
 import io.coffer.gateway.core.xml.DeleteResult.Outcome;
-import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.Refusals;
+import io.coffer.gateway.store.object.ObjectErrors;
+import io.coffer.gateway.store.object.ObjectService;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Deletes up to 1,000 objects or versions, each with an outcome of its own. They go in several commands, so that those of other requests
- * are applied in between; when one fails, what went before stays deleted.
- */
+/** Deletes up to 1,000 objects or versions. Each is authorised separately and has its own outcome. */
 public final class DeleteObjects implements Operation {
     private static final Set<String> DELETE = Set.of("s3:DeleteObject");
 
@@ -60,16 +52,12 @@ public final class DeleteObjects implements Operation {
             BodyPolicy.document(Limits.MAX_LONG_DOCUMENT_BYTES),
             true);
 
-    /** Half a millisecond of work. With 1,000, requests beside them had four times their p99: docs/reference/performance.md. */
-    private static final int KEYS_PER_COMMAND = 40;
-
-    private final MetadataService metadata;
+    private final ObjectService objects;
     private final Buckets buckets;
     private final AccessCheck access;
 
-    /** @param access decides about each key */
-    public DeleteObjects(MetadataService metadata, Buckets buckets, AccessCheck access) {
-        this.metadata = metadata;
+    public DeleteObjects(ObjectService objects, Buckets buckets, AccessCheck access) {
+        this.objects = objects;
         this.buckets = buckets;
         this.access = access;
     }
@@ -86,7 +74,7 @@ public final class DeleteObjects implements Operation {
         DeleteConditions.refuseBypass(request.headers(), bucket);
         boolean bypassing = DeleteConditions.bypasses(request.headers());
         Outcome[] outcomes = new Outcome[asked.objects().size()];
-        Map<Partition, List<Planned>> plan = new LinkedHashMap<>();
+        List<Planned> plan = new ArrayList<>();
         Map<String, String> reasons = new HashMap<>();
         for (int i = 0; i < outcomes.length; i++) {
             DeleteRequest.Item item = asked.objects().get(i);
@@ -95,8 +83,7 @@ public final class DeleteObjects implements Operation {
                 Target.ObjectTarget object = new Target.ObjectTarget(bucket.name(), item.key());
                 Set<String> actions = tells(item) ? DELETE_AND_READ : DELETE;
                 access.require(new AccessQuestion(request, actions, object, bucket, item.versionId()));
-                plan.computeIfAbsent(MetadataService.partitionOf(bucket, item.key()), partition -> new ArrayList<>())
-                        .add(new Planned(i, item, target));
+                plan.add(new Planned(i, item, target));
             } catch (RequestException e) {
                 if (e.error() == RequestError.SLOW_DOWN) {
                     // Nothing is deleted yet, and clients repeat only a request that fails as a whole.
@@ -106,12 +93,10 @@ public final class DeleteObjects implements Operation {
                 reasons.put(item.key(), e.why());
             }
         }
-        for (List<Planned> planned : plan.values()) {
-            for (List<Planned> some : planned.stream()
-                    .gather(Gatherers.windowFixed(KEYS_PER_COMMAND))
-                    .toList()) {
-                delete(bucket, some, outcomes);
-            }
+        List<DeleteReply> replies =
+                objects.deleteAll(bucket, plan.stream().map(Planned::target).toList());
+        for (int i = 0; i < plan.size(); i++) {
+            outcomes[plan.get(i).index()] = outcome(plan.get(i), replies.get(i));
         }
         List<Outcome> all = Arrays.stream(outcomes).map(Objects::requireNonNull).toList();
         request.notes().deleted(all);
@@ -167,33 +152,10 @@ public final class DeleteObjects implements Operation {
         }
     }
 
-    private void delete(Bucket bucket, List<Planned> planned, @Nullable Outcome[] outcomes) throws RequestException {
-        List<DeleteTarget> targets = planned.stream().map(Planned::target).toList();
-        List<DeleteReply> replies;
-        try {
-            replies = metadata.submit(
-                            bucket,
-                            targets.getFirst().key(),
-                            partition -> new ObjectCommand.DeleteObjects(
-                                    partition, targets, bucket.versioning(), bucket.owner()))
-                    .replies();
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
-        for (int i = 0; i < planned.size(); i++) {
-            Planned one = planned.get(i);
-            outcomes[one.index()] = outcome(one, replies.get(i));
-        }
-    }
-
     private static Outcome outcome(Planned planned, DeleteReply reply) {
         Refusal refusal = reply.refusal();
         if (refusal != null) {
-            return failed(
-                    planned.item(),
-                    refusal == Refusal.PRECONDITION_FAILED
-                            ? DeleteConditions.failed(planned.target())
-                            : Refusals.toS3(new RefusedException(refusal)));
+            return failed(planned.item(), ObjectErrors.refused(refusal, planned.target()));
         }
         String marker = reply.deleteMarker() && reply.version() != null
                 ? VersionIds.text(reply.version(), reply.nullVersion())

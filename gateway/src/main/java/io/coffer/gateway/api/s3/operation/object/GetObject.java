@@ -11,8 +11,7 @@ import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.response.S3Response;
-import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.object.ObjectReader;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.Set;
 
 /** Sends an object, a range of it, or one of its parts. */
@@ -20,18 +19,17 @@ public final class GetObject implements Operation {
     private static final OperationSpec SPEC =
             new OperationSpec("GetObject", Route.of("GET", Route.Kind.OBJECT), Set.of("s3:GetObject"), BodyPolicy.NONE);
 
+    private final ObjectService objects;
     private final ObjectRead reads;
-    private final ObjectReader reader;
 
     public GetObject(
-            MetadataService metadata,
+            ObjectService objects,
             Buckets buckets,
             AccessCheck access,
-            ObjectReader reader,
             ObjectEncryption encryption,
             ExpiryHeaders expiry) {
-        this.reads = new ObjectRead(metadata, buckets, access, encryption, expiry);
-        this.reader = reader;
+        this.objects = objects;
+        this.reads = new ObjectRead(objects, buckets, access, encryption, expiry);
     }
 
     @Override
@@ -45,7 +43,7 @@ public final class GetObject implements Operation {
         if (!found.hasBody() || found.length() == 0) {
             return S3Response.empty(found.status(), found.headers());
         }
-        S3Response.Body body = reader.body(found.bucket(), request.key(), found.reply(), found.keys());
+        S3Response.Body body = objects.open(found.bucket(), request.key(), found.reply(), found.keys());
         return new S3Response(found.status(), found.headers(), new S3Response.Content.Stream(found.length(), body));
     }
 }

@@ -14,22 +14,22 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.AccessControlPolicy;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.Set;
 
-/** Tells who may do what with a version of an object beside what policies say. */
+/** Returns the ACL of a version. */
 public final class GetObjectAcl implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "GetObjectAcl", Route.of("GET", Route.Kind.OBJECT, "acl"), Set.of("s3:GetObjectAcl"), BodyPolicy.NONE);
 
+    private final ObjectService objects;
     private final Buckets buckets;
     private final AccessLists lists;
-    private final ObjectGrants grants;
 
-    public GetObjectAcl(MetadataService metadata, Buckets buckets, AccessLists lists) {
+    public GetObjectAcl(ObjectService objects, Buckets buckets, AccessLists lists) {
+        this.objects = objects;
         this.buckets = buckets;
         this.lists = lists;
-        this.grants = new ObjectGrants(metadata);
     }
 
     @Override
@@ -41,7 +41,7 @@ public final class GetObjectAcl implements Operation {
     public S3Response handle(Request request) throws RequestException {
         VersionSelector asked = ObjectVersions.version(request);
         Bucket bucket = buckets.of(request);
-        ObjectVersion found = grants.find(bucket, request, asked);
+        ObjectVersion found = objects.head(bucket, request.key(), asked, new PermittedVersion(request));
         Headers.Builder response = new Headers.Builder();
         ObjectHead.versionId(bucket, found, response);
         AccessControlPolicy list =

@@ -1,20 +1,15 @@
 package io.coffer.gateway.api.s3.operation.object;
 
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.VersionSelector;
-import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.upload.PartsPage;
-import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.ListParameters;
-import io.coffer.gateway.api.s3.operation.ObjectErrors;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
@@ -31,13 +26,13 @@ import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.ObjectAttributesResult;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what an object is as a document: the attributes that are asked for, its parts among them. */
+/** Returns the requested attributes of a version as a document, including its parts. */
 public final class GetObjectAttributes implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "GetObjectAttributes",
@@ -49,12 +44,12 @@ public final class GetObjectAttributes implements Operation {
     private static final String MAX_PARTS = "x-amz-max-parts";
     private static final String PART_MARKER = "x-amz-part-number-marker";
 
-    private final MetadataService metadata;
+    private final ObjectService objects;
     private final Buckets buckets;
     private final ObjectEncryption encryption;
 
-    public GetObjectAttributes(MetadataService metadata, Buckets buckets, ObjectEncryption encryption) {
-        this.metadata = metadata;
+    public GetObjectAttributes(ObjectService objects, Buckets buckets, ObjectEncryption encryption) {
+        this.objects = objects;
         this.buckets = buckets;
         this.encryption = encryption;
     }
@@ -91,11 +86,7 @@ public final class GetObjectAttributes implements Operation {
                 Math.min(ListParameters.number(MAX_PARTS, headers.first(MAX_PARTS), Limits.MAX_PAGE), Limits.MAX_PAGE);
         int marker = ListParameters.number(PART_MARKER, headers.first(PART_MARKER), 0);
         Bucket bucket = buckets.of(request);
-        ObjectVersion version = find(bucket, key, asked);
-        if (version.deleteMarker()) {
-            throw ObjectErrors.deleteMarker(version, asked, request.method());
-        }
-        request.permit().check(version);
+        ObjectVersion version = objects.head(bucket, key, asked, new PermittedVersion(request));
         encryption.ofRead(request, version, CustomerKey.Place.TARGET);
         ObjectAttributesResult result = new ObjectAttributesResult(
                 wanted.contains(Attribute.ETAG) ? version.etag() : null,
@@ -141,16 +132,6 @@ public final class GetObjectAttributes implements Operation {
         throw RequestException.invalidArgument("Invalid attribute name specified.", WANTED, name);
     }
 
-    private ObjectVersion find(Bucket bucket, String key, VersionSelector asked) throws RequestException {
-        try {
-            return metadata.query(
-                            bucket, key, partition -> new ObjectQuery.GetObject(partition, key, asked, Window.NONE))
-                    .version();
-        } catch (RefusedException e) {
-            throw ObjectErrors.refused(e, key, asked);
-        }
-    }
-
     /** Amazon lists the parts only of objects whose checksum is made of theirs. */
     private ObjectAttributesResult.Parts parts(
             Bucket bucket, ObjectVersion version, VersionSelector asked, int marker, int maxParts)
@@ -168,13 +149,7 @@ public final class GetObjectAttributes implements Operation {
     private ObjectAttributesResult.Page page(
             Bucket bucket, ObjectVersion version, VersionSelector asked, int marker, int maxParts)
             throws RequestException {
-        String key = version.key();
-        try {
-            PartsPage found = metadata.query(
-                    bucket, key, partition -> new UploadQuery.ListObjectParts(partition, key, asked, marker, maxParts));
-            return new ObjectAttributesResult.Page(marker, maxParts, found.truncated(), found.parts());
-        } catch (RefusedException e) {
-            throw ObjectErrors.refused(e, key, asked);
-        }
+        PartsPage found = objects.lookup().parts(bucket, version.key(), asked, marker, maxParts);
+        return new ObjectAttributesResult.Page(marker, maxParts, found.truncated(), found.parts());
     }
 }

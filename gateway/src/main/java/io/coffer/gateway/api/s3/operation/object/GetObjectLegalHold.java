@@ -12,10 +12,10 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.RetentionXml;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.Set;
 
-/** Tells whether a version is held. */
+/** Returns the legal hold of a version. */
 public final class GetObjectLegalHold implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "GetObjectLegalHold",
@@ -23,12 +23,12 @@ public final class GetObjectLegalHold implements Operation {
             Set.of("s3:GetObjectLegalHold"),
             BodyPolicy.NONE);
 
-    private final MetadataService metadata;
+    private final ObjectService objects;
     private final ObjectVersions versions;
 
-    public GetObjectLegalHold(MetadataService metadata, Buckets buckets) {
-        this.metadata = metadata;
-        this.versions = new ObjectVersions(metadata, buckets);
+    public GetObjectLegalHold(ObjectService objects, Buckets buckets) {
+        this.objects = objects;
+        this.versions = new ObjectVersions(objects, buckets);
     }
 
     @Override
@@ -42,7 +42,7 @@ public final class GetObjectLegalHold implements Operation {
         ObjectVersions.Found found = versions.get(request, version);
         found.requireLocks();
         VersionLock lock = found.attributes().lock();
-        if (!lock.hold() && !lock.released() && metadata.hasReached(VersionLock.releasedSince())) {
+        if (!lock.hold() && !lock.released() && objects.recordsReleasedHolds()) {
             throw new RequestException(RequestError.NO_SUCH_OBJECT_LOCK_CONFIGURATION);
         }
         return S3Response.xml(200, found.headers(), RetentionXml.hold(lock.hold()));

@@ -13,10 +13,10 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.RetentionXml;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.Set;
 
-/** Tells how long a version is retained. */
+/** Returns the retention of a version. */
 public final class GetObjectRetention implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "GetObjectRetention",
@@ -26,8 +26,8 @@ public final class GetObjectRetention implements Operation {
 
     private final ObjectVersions versions;
 
-    public GetObjectRetention(MetadataService metadata, Buckets buckets) {
-        this.versions = new ObjectVersions(metadata, buckets);
+    public GetObjectRetention(ObjectService objects, Buckets buckets) {
+        this.versions = new ObjectVersions(objects, buckets);
     }
 
     @Override

@@ -11,11 +11,11 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.TagSet;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.Tagging;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Tells the tags of a version, by key. */
+/** Returns the tags of a version, sorted by key. */
 public final class GetObjectTagging implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "GetObjectTagging",
@@ -25,8 +25,8 @@ public final class GetObjectTagging implements Operation {
 
     private final ObjectVersions versions;
 
-    public GetObjectTagging(MetadataService metadata, Buckets buckets) {
-        this.versions = new ObjectVersions(metadata, buckets);
+    public GetObjectTagging(ObjectService objects, Buckets buckets) {
+        this.versions = new ObjectVersions(objects, buckets);
     }
 
     @Override

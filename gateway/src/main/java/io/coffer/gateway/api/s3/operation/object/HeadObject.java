@@ -11,7 +11,7 @@ import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.response.S3Response;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectService;
 import java.util.Set;
 
 /** GetObject without the bytes. */
@@ -22,12 +22,12 @@ public final class HeadObject implements Operation {
     private final ObjectRead reads;
 
     public HeadObject(
-            MetadataService metadata,
+            ObjectService objects,
             Buckets buckets,
             AccessCheck access,
             ObjectEncryption encryption,
             ExpiryHeaders expiry) {
-        this.reads = new ObjectRead(metadata, buckets, access, encryption, expiry);
+        this.reads = new ObjectRead(objects, buckets, access, encryption, expiry);
     }
 
     @Override

@@ -12,7 +12,7 @@ import io.coffer.gateway.core.switches.Choices;
 import io.coffer.gateway.core.switches.Switch;
 import java.util.Map;
 
-/** The headers that say what a version is. */
+/** The response headers that describe a version. */
 final class ObjectHead {
     private static final long MILLIS_PER_SECOND = 1000;
 

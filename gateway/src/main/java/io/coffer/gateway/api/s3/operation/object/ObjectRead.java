@@ -1,10 +1,7 @@
 package io.coffer.gateway.api.s3.operation.object;
 
-import io.coffer.common.metadata.Refusal;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectAttributes;
-import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.StoredChecksum;
@@ -12,14 +9,12 @@ import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.upload.ObjectPart;
-import io.coffer.common.metadata.upload.UploadQuery;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.ExpiryHeaders;
-import io.coffer.gateway.api.s3.operation.ObjectErrors;
 import io.coffer.gateway.api.s3.operation.PartNumbers;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -35,7 +30,7 @@ import io.coffer.gateway.core.header.UnofferedHeaders;
 import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.sender.Identity;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.payload.DataKeys;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +38,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What GetObject and HeadObject have in common: which bytes of which version are asked for, whether the conditions hold, and the
- * head of the answer. Order of refusals: the request itself, then whether the object is there, then conditions, then the range.
+ * The steps that GetObject and HeadObject share: they select the version and the range, evaluate the conditions and build the headers. Errors come
+ * in this order: a malformed request, a missing object, a failed condition, an unsatisfiable range.
  */
 final class ObjectRead {
     private static final int OK = 200;
@@ -55,19 +50,19 @@ final class ObjectRead {
     private static final Set<String> READ_RETENTION = Set.of("s3:GetObjectRetention");
     private static final Set<String> READ_HOLD = Set.of("s3:GetObjectLegalHold");
 
-    private final MetadataService metadata;
+    private final ObjectService objects;
     private final Buckets buckets;
     private final AccessCheck access;
     private final ObjectEncryption encryption;
     private final ExpiryHeaders expiry;
 
     ObjectRead(
-            MetadataService metadata,
+            ObjectService objects,
             Buckets buckets,
             AccessCheck access,
             ObjectEncryption encryption,
             ExpiryHeaders expiry) {
-        this.metadata = metadata;
+        this.objects = objects;
         this.buckets = buckets;
         this.access = access;
         this.encryption = encryption;
@@ -172,12 +167,8 @@ final class ObjectRead {
     /** Looks a version up and makes every check that depends on it. */
     private Checked lookUp(Request request, Bucket bucket, VersionSelector version, Window window)
             throws RequestException {
-        ObjectReply reply = ask(bucket, request.key(), version, window);
+        ObjectReply reply = objects.get(bucket, request.key(), version, window, new PermittedVersion(request));
         ObjectVersion found = reply.version();
-        if (found.deleteMarker()) {
-            throw ObjectErrors.deleteMarker(found, version, request.method());
-        }
-        request.permit().check(found);
         request.notes().hasSize(found.size());
         DataKeys keys = encryption.ofRead(request, found, CustomerKey.Place.TARGET);
         ReadConditions conditions = ReadConditions.of(request.headers());
@@ -205,20 +196,6 @@ final class ObjectRead {
     private boolean may(Request request, Bucket bucket, Set<String> actions) throws RequestException {
         String versionId = request.query().first(VersionIds.PARAMETER);
         return access.ask(new AccessQuestion(request, actions, request.target(), bucket, versionId)) != null;
-    }
-
-    private ObjectReply ask(Bucket bucket, String key, VersionSelector version, Window window) throws RequestException {
-        try {
-            return metadata.query(bucket, key, partition -> new ObjectQuery.GetObject(partition, key, version, window));
-        } catch (RefusedException e) {
-            if (e.refusal() == Refusal.NO_SUCH_PART && window instanceof Window.Part(int number)) {
-                int parts = ask(bucket, key, version, Window.NONE).version().parts();
-                throw new RequestException(RequestError.INVALID_PART_NUMBER)
-                        .with("ActualPartCount", Integer.toString(Math.max(1, parts)))
-                        .with("PartNumberRequested", Integer.toString(number));
-            }
-            throw ObjectErrors.refused(e, key, version);
-        }
     }
 
     private static Window window(int part, @Nullable RequestedRange range, Window whole) {
@@ -253,18 +230,12 @@ final class ObjectRead {
             ChecksumFields.write(checksum, found.parts(), response);
             return;
         }
-        try {
-            List<ObjectPart> parts = metadata.query(
-                            bucket,
-                            found.key(),
-                            partition -> new UploadQuery.ListObjectParts(partition, found.key(), version, part - 1, 1))
-                    .parts();
-            StoredChecksum own = parts.isEmpty() ? null : parts.getFirst().checksum();
-            if (own != null && own.algorithm() == checksum.algorithm()) {
-                ChecksumFields.writePart(own, checksum.type(), response);
-            }
-        } catch (RefusedException e) {
-            throw ObjectErrors.refused(e, found.key(), version);
+        List<ObjectPart> parts = objects.lookup()
+                .parts(bucket, found.key(), version, part - 1, 1)
+                .parts();
+        StoredChecksum own = parts.isEmpty() ? null : parts.getFirst().checksum();
+        if (own != null && own.algorithm() == checksum.algorithm()) {
+            ChecksumFields.writePart(own, checksum.type(), response);
         }
     }
 }

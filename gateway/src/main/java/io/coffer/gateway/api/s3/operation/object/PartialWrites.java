@@ -6,9 +6,8 @@ import io.coffer.gateway.core.http.Headers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes whose headers say that the body is a part of the object. Taken for a whole object it would replace what is there. The dialect of
- * Dell ECS appends by {@code Range: bytes=-1-}; its other ranges, and {@code Content-Range}, which curl sends to go on with an upload, aren't
- * offered.
+ * Recognises writes whose headers say that the body is only a part of the object, so that it does not replace the whole. {@code Range: bytes=-1-}
+ * appends, as in Dell ECS. Other ranges are not supported, and neither is the {@code Content-Range} with which curl resumes an upload.
  */
 final class PartialWrites {
     private static final String RANGE = "Range";

@@ -6,7 +6,7 @@ import io.coffer.gateway.core.header.Keys;
 import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.switches.Switch;
 
-/** What a write must not be: a key or body that is too long, a key that leads out of the bucket or breaks its rules, or half of an UploadPart. */
+/** Refuses a write whose key breaks the bucket's naming rules, that names a version, or that has only one of UploadPart's two parameters. */
 final class PlainWrites {
     private PlainWrites() {}
 

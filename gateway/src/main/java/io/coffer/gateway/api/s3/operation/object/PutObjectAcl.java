@@ -3,6 +3,7 @@ package io.coffer.gateway.api.s3.operation.object;
 import io.coffer.common.metadata.bucket.AccessControlList;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.VersionChange;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.request.Request;
@@ -16,11 +17,11 @@ import io.coffer.gateway.core.acl.AclMode;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectService;
 import java.io.IOException;
 import java.util.Set;
 
-/** Replaces the grants of a version of an object, by a canned list, by headers or by a document; its owner stays. */
+/** Replaces the ACL of a version with a canned ACL, grant headers or a document. The owner does not change. */
 public final class PutObjectAcl implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "PutObjectAcl",
@@ -28,14 +29,14 @@ public final class PutObjectAcl implements Operation {
             Set.of("s3:PutObjectAcl"),
             BodyPolicy.document(Limits.MAX_LIST_BYTES));
 
+    private final ObjectService objects;
     private final Buckets buckets;
     private final AccessLists lists;
-    private final ObjectGrants grants;
 
-    public PutObjectAcl(MetadataService metadata, Buckets buckets, AccessLists lists) {
+    public PutObjectAcl(ObjectService objects, Buckets buckets, AccessLists lists) {
+        this.objects = objects;
         this.buckets = buckets;
         this.lists = lists;
-        this.grants = new ObjectGrants(metadata);
     }
 
     @Override
@@ -47,12 +48,16 @@ public final class PutObjectAcl implements Operation {
     public S3Response handle(Request request) throws RequestException, IOException {
         VersionSelector asked = ObjectVersions.version(request);
         Bucket bucket = buckets.of(request);
-        ObjectVersion found = grants.find(bucket, request, asked);
+        ObjectVersion found = objects.head(bucket, request.key(), asked, new PermittedVersion(request));
         AccessControlList list = lists.ofReplacement(request, bucket, found.owner());
         if (list != null) {
             lists.requireForObject(bucket, list, request);
             if (AccessLists.mode(request) == AclMode.FULL) {
-                grants.set(bucket, request, new VersionSelector.Exact(found.version()), list);
+                objects.change(
+                        bucket,
+                        request.key(),
+                        new VersionSelector.Exact(found.version()),
+                        new VersionChange.Grants(list));
             }
         }
         Headers.Builder response = new Headers.Builder();

@@ -13,11 +13,11 @@ import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.RetentionXml;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectService;
 import java.io.IOException;
 import java.util.Set;
 
-/** Holds a version until that is taken back. */
+/** Sets or releases the legal hold of a version. */
 public final class PutObjectLegalHold implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "PutObjectLegalHold",
@@ -29,8 +29,8 @@ public final class PutObjectLegalHold implements Operation {
     private final BodyChanges changes;
 
     /** @param access decides about what the body wants */
-    public PutObjectLegalHold(MetadataService metadata, Buckets buckets, AccessCheck access) {
-        this.changes = new BodyChanges(metadata, buckets, access);
+    public PutObjectLegalHold(ObjectService objects, Buckets buckets, AccessCheck access) {
+        this.changes = new BodyChanges(objects, buckets, access);
     }
 
     @Override

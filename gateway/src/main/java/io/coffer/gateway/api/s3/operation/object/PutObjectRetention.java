@@ -14,11 +14,11 @@ import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.RetentionXml;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectService;
 import java.io.IOException;
 import java.util.Set;
 
-/** Sets, prolongs or takes back how long a version is retained. */
+/** Sets, extends or removes the retention of a version. */
 public final class PutObjectRetention implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "PutObjectRetention",
@@ -30,8 +30,8 @@ public final class PutObjectRetention implements Operation {
     private final BodyChanges changes;
 
     /** @param access decides about what the body wants */
-    public PutObjectRetention(MetadataService metadata, Buckets buckets, AccessCheck access) {
-        this.changes = new BodyChanges(metadata, buckets, access);
+    public PutObjectRetention(ObjectService objects, Buckets buckets, AccessCheck access) {
+        this.changes = new BodyChanges(objects, buckets, access);
     }
 
     @Override

@@ -15,11 +15,11 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.TagSet;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.Tagging;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectService;
 import java.io.IOException;
 import java.util.Set;
 
-/** Gives a version tags in the place of all that it has. */
+/** Replaces all tags of a version. */
 public final class PutObjectTagging implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "PutObjectTagging",
@@ -31,8 +31,8 @@ public final class PutObjectTagging implements Operation {
     private final BodyChanges changes;
 
     /** @param access decides about what the body wants */
-    public PutObjectTagging(MetadataService metadata, Buckets buckets, AccessCheck access) {
-        this.changes = new BodyChanges(metadata, buckets, access);
+    public PutObjectTagging(ObjectService objects, Buckets buckets, AccessCheck access) {
+        this.changes = new BodyChanges(objects, buckets, access);
     }
 
     @Override

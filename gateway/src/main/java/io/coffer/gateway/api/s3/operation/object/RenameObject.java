@@ -3,20 +3,16 @@ package io.coffer.gateway.api.s3.operation.object;
 import io.coffer.common.checksum.ChecksumAlgorithm;
 import io.coffer.common.checksum.Checksummer;
 import io.coffer.common.id.VersionId;
-import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.object.ClientToken;
-import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectCondition;
 import io.coffer.common.metadata.object.PutReply;
-import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.api.s3.operation.Buckets;
-import io.coffer.gateway.api.s3.operation.ObjectErrors;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
@@ -27,11 +23,11 @@ import io.coffer.gateway.core.header.RenameConditions;
 import io.coffer.gateway.core.header.RenameSource;
 import io.coffer.gateway.core.header.UnofferedHeaders;
 import io.coffer.gateway.core.header.VersionIds;
-import io.coffer.gateway.core.header.WriteConditions;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.sender.Identity;
-import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.ObjectService;
+import io.coffer.gateway.store.object.Rename;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
@@ -39,8 +35,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives an object another key of its bucket, in one moment and without copying a byte. Amazon has it for directory buckets; here it is for all: in
- * one with versions it is a new version under the new key, and a delete marker over the old one.
+ * Moves an object to another key of its bucket, atomically and without copying its bytes. Amazon offers this only for directory buckets; here it
+ * works in every bucket.
  */
 public final class RenameObject implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
@@ -53,12 +49,12 @@ public final class RenameObject implements Operation {
     private static final String TOKEN = "x-amz-client-token";
     private static final Pattern TOKENS = Pattern.compile("[!-~]{1,64}");
 
-    private final MetadataService metadata;
+    private final ObjectService objects;
     private final Buckets buckets;
     private final AccessCheck access;
 
-    public RenameObject(MetadataService metadata, Buckets buckets, AccessCheck access) {
-        this.metadata = metadata;
+    public RenameObject(ObjectService objects, Buckets buckets, AccessCheck access) {
+        this.objects = objects;
         this.buckets = buckets;
         this.access = access;
     }
@@ -84,40 +80,19 @@ public final class RenameObject implements Operation {
         ObjectCondition sourceCondition = RenameConditions.ofSource(headers);
         ObjectCondition condition = RenameConditions.ofTarget(headers);
 
-        SameGroup.require(bucket, key, source);
+        ObjectService.requireSamePartition(bucket, key, source);
         Target from = new Target.ObjectTarget(bucket.name(), source);
         Permit permit = access.require(new AccessQuestion(request, MOVE, from, bucket, null));
         if (permit instanceof Permit.Nothing) {
-            // What comes in between was not decided about.
+            // The permit does not cover a version that is written meanwhile.
             throw new RequestException(RequestError.NO_SUCH_KEY).with("Key", source);
         }
         VersionId version = permit instanceof Permit.Only(VersionId decided) ? decided : null;
         ClientToken token = token(request, bucket, source, sourceCondition, condition);
-        try {
-            PutReply reply = metadata.submit(
-                    bucket,
-                    key,
-                    partition -> new ObjectCommand.RenameObject(
-                            partition,
-                            source,
-                            version,
-                            sourceCondition,
-                            key,
-                            condition,
-                            bucket.versioning(),
-                            bucket.owner(),
-                            token));
-            Headers.Builder response = new Headers.Builder();
-            VersionIds.write(bucket, reply.version(), reply.nullVersion(), response);
-            return S3Response.empty(200, response.build());
-        } catch (RefusedException e) {
-            throw switch (e.refusal()) {
-                case PRECONDITION_FAILED -> WriteConditions.failed(RenameConditions.named(condition));
-                case SOURCE_CONDITION_FAILED ->
-                    WriteConditions.failed(RenameSource.HEADER + "-" + RenameConditions.named(sourceCondition));
-                default -> ObjectErrors.refused(e, source, VersionSelector.LATEST);
-            };
-        }
+        PutReply reply = objects.rename(new Rename(bucket, source, version, sourceCondition, key, condition, token));
+        Headers.Builder response = new Headers.Builder();
+        VersionIds.write(bucket, reply.version(), reply.nullVersion(), response);
+        return S3Response.empty(200, response.build());
     }
 
     private static @Nullable ClientToken token(

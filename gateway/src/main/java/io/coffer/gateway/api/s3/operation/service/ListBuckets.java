@@ -1,9 +1,8 @@
 package io.coffer.gateway.api.s3.operation.service;
 
-import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.bucket.Bucket;
-import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.AccessQuestion;
@@ -24,8 +23,7 @@ import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.xml.ListBucketsResult;
-import io.coffer.gateway.store.metadata.MetadataService;
-import io.coffer.gateway.store.metadata.Refusals;
+import io.coffer.gateway.store.object.BucketService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -36,12 +34,12 @@ public final class ListBuckets implements Operation {
     private static final OperationSpec SPEC = new OperationSpec(
             "ListBuckets", Route.of("GET", Route.Kind.SERVICE), Set.of("s3:ListAllMyBuckets"), BodyPolicy.NONE);
 
-    private final MetadataService metadata;
+    private final BucketService buckets;
     private final AccessCheck access;
 
-    public ListBuckets(MetadataService metadata, AccessCheck access) {
+    public ListBuckets(BucketService buckets, AccessCheck access) {
+        this.buckets = buckets;
         this.access = access;
-        this.metadata = metadata;
     }
 
     @Override
@@ -60,8 +58,7 @@ public final class ListBuckets implements Operation {
         String after = token.isEmpty() ? "" : ContinuationToken.parse(token);
         String region = ListParameters.text(request, "bucket-region");
         int limit = limit(request.query().first("max-buckets"));
-        BucketQuery.ListBuckets query =
-                new BucketQuery.ListBuckets(account.id(), prefix == null ? "" : prefix, after, region, limit);
+        Wanted query = new Wanted(account.id(), prefix == null ? "" : prefix, after, region, limit);
         Page page = request.permit() instanceof Permit.Any ? all(query) : accessible(request, query);
         List<Bucket> visible = page.buckets().stream()
                 .filter(bucket -> bucket.state() != Bucket.State.CREATING)
@@ -72,20 +69,21 @@ public final class ListBuckets implements Operation {
         return S3Response.xml(200, Headers.EMPTY, new ListBucketsResult(owner, visible, prefix, next).toXml());
     }
 
+    private record Wanted(AccountId owner, String prefix, String after, String region, int limit) {}
+
     private record Page(List<Bucket> buckets, boolean truncated) {}
 
-    private Page all(BucketQuery.ListBuckets query) throws RequestException {
-        BucketsReply reply = ask(query);
+    private Page all(Wanted query) throws RequestException {
+        BucketsReply reply = buckets.list(query.owner(), query.prefix(), query.after(), query.region(), query.limit());
         return new Page(reply.buckets(), reply.truncated());
     }
 
     /** Reads on until the page is full, because the continuation token must not name a hidden bucket. */
-    private Page accessible(Request request, BucketQuery.ListBuckets query) throws RequestException {
+    private Page accessible(Request request, Wanted query) throws RequestException {
         List<Bucket> shown = new ArrayList<>();
         String after = query.after();
         while (true) {
-            BucketsReply reply = ask(new BucketQuery.ListBuckets(
-                    query.owner(), query.prefix(), after, query.region(), Limits.MAX_BUCKETS));
+            BucketsReply reply = buckets.list(query.owner(), query.prefix(), after, query.region(), Limits.MAX_BUCKETS);
             for (Bucket bucket : reply.buckets()) {
                 if (may(request, "s3:ListBucket", bucket) || may(request, "s3:GetBucketLocation", bucket)) {
                     if (shown.size() == query.limit()) {
@@ -109,14 +107,6 @@ public final class ListBuckets implements Operation {
     private boolean may(Request request, String action, Bucket bucket) throws RequestException {
         Target target = new Target.BucketTarget(bucket.name());
         return access.ask(new AccessQuestion(request, Set.of(action), target, bucket, null)) != null;
-    }
-
-    private BucketsReply ask(BucketQuery.ListBuckets query) throws RequestException {
-        try {
-            return metadata.query(query);
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
     }
 
     private static int limit(@Nullable String text) throws RequestException {

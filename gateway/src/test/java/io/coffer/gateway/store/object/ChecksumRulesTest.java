@@ -1,4 +1,4 @@
-package io.coffer.gateway.api.s3.operation.multipart;
+package io.coffer.gateway.store.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,7 +18,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-class UploadsTest {
+class ChecksumRulesTest {
     private static final AccountId ACCOUNT = new AccountId("123456789012");
 
     private static final Upload WITHOUT_ALGORITHM =
@@ -27,27 +27,27 @@ class UploadsTest {
     @AutoClose
     private final MemoryMetadata group = new MemoryMetadata(WallClock.SYSTEM);
 
-    private final Uploads uploads =
-            new Uploads(new MetadataService(group, InstantSource.system(), Random::new, Duration.ofSeconds(1)));
+    private final ChecksumRules rules =
+            new ChecksumRules(new MetadataService(group, InstantSource.system(), Random::new, Duration.ofSeconds(1)));
 
     /** One of the first release would complete the upload with the checksums that the client has seen, and find others. */
     @Test
     void partsKeepTheClientsChecksumWhileGatewaysOfTheFirstReleaseMayCompleteTheUpload() throws Exception {
-        assertThat(uploads.algorithmOfPart(WITHOUT_ALGORITHM, ChecksumAlgorithm.CRC32))
+        assertThat(rules.algorithmOfPart(WITHOUT_ALGORITHM, ChecksumAlgorithm.CRC32))
                 .isEqualTo(ChecksumAlgorithm.CRC32);
-        assertThat(uploads.algorithmOfPart(WITHOUT_ALGORITHM, null)).isEqualTo(ChecksumAlgorithm.DEFAULT);
+        assertThat(rules.algorithmOfPart(WITHOUT_ALGORITHM, null)).isEqualTo(ChecksumAlgorithm.DEFAULT);
         group.tell(new ClusterCommand.RaiseClusterVersion(2));
-        assertThat(uploads.algorithmOfPart(WITHOUT_ALGORITHM, ChecksumAlgorithm.CRC32))
+        assertThat(rules.algorithmOfPart(WITHOUT_ALGORITHM, ChecksumAlgorithm.CRC32))
                 .isEqualTo(ChecksumAlgorithm.DEFAULT);
     }
 
     @Test
     void anAlgorithmThatTheFirstReleaseLacksIsRefusedUntilTheUpgradeIsFinished() throws Exception {
-        assertThatThrownBy(() -> uploads.algorithmOfPart(WITHOUT_ALGORITHM, ChecksumAlgorithm.XXHASH3))
+        assertThatThrownBy(() -> rules.algorithmOfPart(WITHOUT_ALGORITHM, ChecksumAlgorithm.XXHASH3))
                 .hasMessageContainingAll("XXHASH3", "upgrade finish");
 
         group.tell(new ClusterCommand.RaiseClusterVersion(2));
-        assertThat(uploads.algorithmOfPart(WITHOUT_ALGORITHM, ChecksumAlgorithm.XXHASH3))
+        assertThat(rules.algorithmOfPart(WITHOUT_ALGORITHM, ChecksumAlgorithm.XXHASH3))
                 .isEqualTo(ChecksumAlgorithm.DEFAULT);
     }
 }

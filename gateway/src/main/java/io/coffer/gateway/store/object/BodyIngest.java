@@ -1,0 +1,160 @@
+package io.coffer.gateway.store.object;
+
+import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.StoredChecksum;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.upload.PartReply;
+import io.coffer.common.metadata.upload.Upload;
+import io.coffer.common.metadata.upload.UploadCommand;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.WriteConditions;
+import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.store.compression.Compressibility;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.payload.BodyDigests;
+import io.coffer.gateway.store.payload.ObjectBody;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** The steps that all writes of bytes share: admission, digests, compression, sealing and the commit. Thread-safe; blocks. */
+final class BodyIngest {
+    private final MetadataService metadata;
+    private final ObjectLookup lookup;
+    private final ObjectWriter writer;
+
+    BodyIngest(MetadataService metadata, ObjectLookup lookup, ObjectWriter writer) {
+        this.lookup = lookup;
+        this.metadata = metadata;
+        this.writer = writer;
+    }
+
+    /**
+     * The destination of an admitted body.
+     *
+     * @param compress applies to bytes that are written; shared bytes stay as they are
+     */
+    record Target(Bucket bucket, String key, boolean compress) {}
+
+    /** Commits a body that is durable and matches its digests. */
+    @FunctionalInterface
+    interface Commit<R> {
+        R run(StoredBody stored, BodyDigests digests) throws RefusedException, RequestException;
+    }
+
+    /**
+     * Every object, part, append and copy passes here before its body is read or its first byte is stored. A limit on uploads belongs here.
+     *
+     * @param length of the bytes that the write adds; for a form upload, an upper bound
+     * @param shared whether the bytes are stored already and only get another reference
+     * @param switches those of the bucket
+     */
+    private Target admit(
+            Bucket bucket, String key, long length, boolean shared, ObjectAttributes attributes, Switches switches)
+            throws RequestException {
+        if (!shared) {
+            ObjectLimits.checkPutSize(length);
+        }
+        return new Target(bucket, key, Compressibility.isWorthTrying(switches, attributes, metadata));
+    }
+
+    Target admit(NewObject object, long length, boolean shared) throws RequestException {
+        return admit(object.bucket(), object.key(), length, shared, object.attributes(), object.switches());
+    }
+
+    Target admit(NewPart part, long length, boolean shared) throws RequestException {
+        Upload upload = part.upload();
+        return admit(part.bucket(), upload.key(), length, shared, upload.attributes(), part.switches());
+    }
+
+    /**
+     * Checks the condition before the body is read, so that a client does not send gigabytes in vain. The commit checks it again and decides.
+     *
+     * <p>A cached bucket may have been deleted and created again. Its partition then refuses, and the front end repeats the request with the new
+     * bucket. A long body cannot be read twice, so its partition is asked first even without a condition.
+     */
+    void checkEarly(NewObject object, long length) throws RequestException {
+        WriteCondition condition = object.condition();
+        boolean conditional = !condition.equals(WriteCondition.NONE);
+        if (!conditional && length <= ObjectLimits.MAX_REPEATABLE_BYTES) {
+            return;
+        }
+        ObjectVersion current = lookup.find(object.bucket(), object.key(), VersionSelector.LATEST);
+        if (current == null) {
+            if (!condition.ifMatch().isEmpty()) {
+                throw new RequestException(RequestError.NO_SUCH_KEY).with("Key", object.key());
+            }
+        } else if (conditional
+                && !(condition.ifNoneMatch().isEmpty() && condition.ifMatch().contains(current.etag()))) {
+            throw WriteConditions.failed(condition);
+        }
+    }
+
+    /**
+     * Stores a body, verifies its digests and commits it. Its space is given back unless the commit succeeded or may have.
+     *
+     * @param algorithms the checksums that the commit needs
+     */
+    <R> R receive(
+            Target target,
+            IncomingBody body,
+            WriteEncryption encryption,
+            Commit<R> commit,
+            ChecksumAlgorithm... algorithms)
+            throws RefusedException, RequestException, IOException {
+        ObjectBody bytes = body.bytes();
+        try (BodyDigests digests = body.expected().digestsWith(bytes.length(), encryption.hasMd5Tags(), algorithms);
+                StoredBody stored = writer.write(
+                        target.bucket(),
+                        target.key(),
+                        bytes,
+                        digests::update,
+                        encryption.sealer(),
+                        target.compress())) {
+            body.expected().verify(digests, bytes);
+            body.verified().accept(stored.size());
+            return commit.run(stored, digests);
+        }
+    }
+
+    /** Makes the bytes the current version of the object's key. */
+    Committed<PutReply> commitObject(
+            NewObject object, StoredBody stored, String etag, long size, @Nullable StoredChecksum checksum)
+            throws RefusedException, RequestException {
+        PutReply reply = stored.commit(() -> metadata.submit(
+                object.bucket(),
+                object.key(),
+                partition -> new ObjectCommand.PutObject(
+                        partition,
+                        object.key(),
+                        object.owner(),
+                        etag,
+                        size,
+                        checksum,
+                        object.attributes(),
+                        stored.payload(),
+                        object.condition(),
+                        object.bucket().versioning())));
+        return new Committed<>(reply, etag, size, checksum);
+    }
+
+    /** Makes the bytes a part of an upload. */
+    Committed<PartReply> commitPart(
+            NewPart part, StoredBody stored, String etag, long size, @Nullable StoredChecksum checksum)
+            throws RefusedException, RequestException {
+        Upload upload = part.upload();
+        PartReply reply = stored.commit(() -> metadata.submit(
+                part.bucket(),
+                upload.key(),
+                partition -> new UploadCommand.PutPart(
+                        partition, upload.key(), upload.id(), part.number(), etag, size, checksum, stored.payload())));
+        return new Committed<>(reply, etag, size, checksum);
+    }
+}

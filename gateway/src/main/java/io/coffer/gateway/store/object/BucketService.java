@@ -1,0 +1,266 @@
+package io.coffer.gateway.store.object;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketCommand;
+import io.coffer.common.metadata.bucket.BucketDocumentReply;
+import io.coffer.common.metadata.bucket.BucketName;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.BucketSetting;
+import io.coffer.common.metadata.bucket.BucketSettings;
+import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.bucket.GetUsage;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionCommand;
+import io.coffer.common.metadata.bucket.PartitionSettings;
+import io.coffer.common.metadata.bucket.Purge;
+import io.coffer.common.metadata.bucket.UsageReply;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.BucketCache;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Refusals;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates, lists, configures and deletes buckets for every protocol. The caller has authorised the sender. Thread-safe; blocks.
+ *
+ * <p>A bucket is known to the system group and to the groups of its partitions. Each step is idempotent and is recorded in the system group before
+ * the next, so an interrupted creation, deletion or change is finished or undone in the background. A setting that decides whether data is kept
+ * takes effect once every partition has it, whatever other gateways have cached.
+ */
+public final class BucketService {
+    /** How often a change is tried while others change the same document. */
+    private static final int MAX_ATTEMPTS = 32;
+
+    private final MetadataService metadata;
+    private final BucketCache buckets;
+
+    public BucketService(MetadataService metadata, BucketCache buckets) {
+        this.metadata = metadata;
+        this.buckets = buckets;
+    }
+
+    /**
+     * Takes the name, opens the partitions, makes the bucket visible. BucketAlreadyExists, BucketAlreadyOwnedByYou.
+     *
+     * @param policy the name of its protection policy; empty for the default
+     * @param settings those it begins with
+     */
+    public Bucket create(String name, AccountId owner, String region, String policy, BucketSettings settings)
+            throws RequestException {
+        return create(new BucketName("", name), false, owner, region, policy, settings);
+    }
+
+    /**
+     * The same with a name that may be unique in the owner's tenant only.
+     *
+     * @param anyCase whether every spelling of the name means the bucket
+     */
+    public Bucket create(
+            BucketName name, boolean anyCase, AccountId owner, String region, String policy, BucketSettings settings)
+            throws RequestException {
+        try {
+            Bucket bucket = metadata.submit(new BucketCommand.CreateBucket(
+                            name.name(), name.folded(), owner, region, policy, settings, name.tenant(), anyCase))
+                    .bucket();
+            PartitionSettings told = bucket.settings().partition();
+            for (Partition partition : bucket.partitions()) {
+                metadata.submit(partition.group(), new PartitionCommand.OpenPartition(bucket.id(), partition, told));
+            }
+            if (bucket.settings().isPending()) {
+                metadata.submit(new BucketCommand.NoteSettingsApplied(bucket.id(), told.revision()));
+            }
+            metadata.submit(new BucketCommand.ActivateBucket(bucket.id()));
+            return bucket;
+        } catch (RefusedException e) {
+            throw e.refusal() == Refusal.VERSION_TOO_LOW
+                    ? new RequestException(
+                            RequestError.UPGRADE_UNFINISHED,
+                            "The rules for names that are in force need a later version of the cluster. An operator gets there with 'coffer admin upgrade finish'.")
+                    : Refusals.toS3(e);
+        }
+    }
+
+    /** Deletes an empty bucket; uploads in progress are aborted. BucketNotEmpty leaves everything as it was. */
+    public void delete(Bucket bucket) throws RequestException {
+        List<Partition> closed = new ArrayList<>();
+        try {
+            metadata.submit(new BucketCommand.BeginBucketDeletion(bucket.id()));
+            try {
+                for (Partition partition : bucket.partitions()) {
+                    metadata.submit(
+                            partition.group(), new PartitionCommand.ClosePartition(bucket.id(), partition.id()));
+                    closed.add(partition);
+                }
+            } catch (RefusedException e) {
+                for (Partition partition : closed) {
+                    metadata.submit(
+                            partition.group(), new PartitionCommand.ReopenPartition(bucket.id(), partition.id()));
+                }
+                metadata.submit(new BucketCommand.CancelBucketDeletion(bucket.id()));
+                throw e;
+            }
+            metadata.submit(new BucketCommand.FinishBucketDeletion(bucket.id()));
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    /** Has all that is in a bucket deleted, and the bucket, but for what is locked. From now on nobody sees what is in it. */
+    public void purge(Bucket bucket) throws RequestException {
+        try {
+            metadata.submit(new BucketCommand.BeginPurge(bucket.id()));
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    /** The purges of buckets, with those in progress first. */
+    public List<Purge> purges() throws RequestException {
+        try {
+            return metadata.query(new BucketQuery.ListPurges()).purges();
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    /**
+     * A page of buckets in every state, by name.
+     *
+     * @param owner null for all accounts
+     * @param after a qualified name; empty for the first page
+     * @param region empty for all regions
+     */
+    public BucketsReply list(@Nullable AccountId owner, String prefix, String after, String region, int limit)
+            throws RequestException {
+        try {
+            return metadata.query(new BucketQuery.ListBuckets(owner, prefix, after, region, limit));
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    /** The counters of a bucket's partitions. One that was split, moved or closed since the bucket was read is left out. */
+    public List<UsageReply> usage(Bucket bucket) throws RequestException {
+        List<UsageReply> usage = new ArrayList<>();
+        for (Partition partition : bucket.partitions()) {
+            try {
+                usage.add(metadata.query(partition.group(), new GetUsage(MetadataService.ref(bucket, partition))));
+            } catch (RefusedException e) {
+                if (e.refusal() != Refusal.WRONG_PARTITION) {
+                    throw Refusals.toS3(e);
+                }
+            }
+        }
+        return usage;
+    }
+
+    /** Changes a setting; when this returns, it is in force. InvalidBucketState. */
+    public void set(Bucket bucket, BucketSetting setting) throws RequestException {
+        try {
+            Bucket changed = metadata.submit(new BucketCommand.SetBucketSetting(bucket.id(), setting))
+                    .bucket();
+            buckets.put(changed);
+            settle(changed);
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    /**
+     * Makes what a bucket says of itself true in all partitions: whoever is told of a setting may rely on it.
+     *
+     * @param bucket as it was found
+     */
+    public void settle(Bucket bucket) throws RequestException {
+        if (!bucket.settings().isPending()) {
+            return;
+        }
+        PartitionSettings told = bucket.settings().partition();
+        try {
+            for (Partition partition : bucket.partitions()) {
+                metadata.submit(
+                        partition.group(), new PartitionCommand.ApplySettings(bucket.id(), partition.id(), told));
+            }
+            buckets.put(metadata.submit(new BucketCommand.NoteSettingsApplied(bucket.id(), told.revision()))
+                    .bucket());
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    /** UpgradeUnfinished unless the cluster has this version, for a document that earlier releases would misread. */
+    public void requireVersion(int version) throws RequestException {
+        if (!metadata.hasReached(version)) {
+            throw new RequestException(RequestError.UPGRADE_UNFINISHED);
+        }
+    }
+
+    /** Stores a document in the place of the one before. */
+    public void put(Bucket bucket, DocumentKind kind, ByteBuffer content) throws RequestException {
+        setDocument(bucket, kind, content);
+    }
+
+    /** Removes a document; it needn't be there. */
+    public void remove(Bucket bucket, DocumentKind kind) throws RequestException {
+        setDocument(bucket, kind, null);
+    }
+
+    /** Makes a document of the one before; null stands for none in both. */
+    @FunctionalInterface
+    public interface DocumentChange {
+        @Nullable
+        ByteBuffer of(@Nullable ByteBuffer before) throws RequestException;
+    }
+
+    /**
+     * Changes a document as it is stored by then, so that no change of another caller is lost. This needs version 5 of the cluster.
+     *
+     * @return the bucket with the change
+     */
+    public Bucket change(Bucket bucket, DocumentKind kind, DocumentChange change) throws RequestException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                BucketDocumentReply before = stored(bucket, kind);
+                ByteBuffer after = change.of(before == null ? null : before.content());
+                Bucket changed = metadata.submit(new BucketCommand.SetBucketDocument(
+                                bucket.id(), kind, after, before == null ? 0 : before.revision()))
+                        .bucket();
+                buckets.put(changed);
+                return changed;
+            } catch (RefusedException e) {
+                if (e.refusal() != Refusal.STALE_EPOCH || attempt == MAX_ATTEMPTS) {
+                    throw Refusals.toS3(e);
+                }
+            }
+        }
+    }
+
+    private @Nullable BucketDocumentReply stored(Bucket bucket, DocumentKind kind)
+            throws RefusedException, RequestException {
+        try {
+            return metadata.query(new BucketQuery.GetBucketDocument(bucket.id(), kind));
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_DOCUMENT) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    private void setDocument(Bucket bucket, DocumentKind kind, @Nullable ByteBuffer content) throws RequestException {
+        try {
+            buckets.put(metadata.submit(new BucketCommand.SetBucketDocument(bucket.id(), kind, content))
+                    .bucket());
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package io.coffer.gateway.store.object;
+
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.gateway.core.switches.Switches;
+
+/**
+ * Everything that a write says about an object besides its bytes.
+ *
+ * @param attributes are stored with the description of {@code encryption}, in place of any that they have
+ * @param condition must hold for the key's current version at the commit
+ * @param switches those of the bucket
+ */
+public record NewObject(
+        Bucket bucket,
+        String key,
+        AccountId owner,
+        ObjectAttributes attributes,
+        WriteEncryption encryption,
+        WriteCondition condition,
+        Switches switches) {
+    public NewObject {
+        attributes = attributes.withEncryption(encryption.encryption());
+    }
+}

@@ -1,0 +1,64 @@
+package io.coffer.gateway.store.object;
+
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.object.DeleteTarget;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.VersionIds;
+import io.coffer.gateway.core.header.WriteConditions;
+import io.coffer.gateway.store.metadata.Refusals;
+
+/** Turns refusals into errors that name the key, version or upload. */
+public final class ObjectErrors {
+    private ObjectErrors() {}
+
+    /** For a read. */
+    static RequestException refused(RefusedException refused, String key, VersionSelector version) {
+        RequestException error = Refusals.toS3(refused);
+        return switch (refused.refusal()) {
+            case NO_SUCH_KEY -> error.with("Key", key);
+            case NO_SUCH_VERSION ->
+                error.with("Key", key)
+                        .with(
+                                "VersionId",
+                                version instanceof VersionSelector.Exact(var id) ? id.toString() : VersionIds.NULL);
+            case INVALID_BUCKET_STATE -> noLocks();
+            default -> error;
+        };
+    }
+
+    /** A lock was set or read in a bucket without Object Lock. */
+    public static RequestException noLocks() {
+        return new RequestException(RequestError.INVALID_REQUEST, "Bucket is missing Object Lock Configuration");
+    }
+
+    /** For a write. */
+    static RequestException refused(RefusedException refused, String key, WriteCondition condition) {
+        return switch (refused.refusal()) {
+            case PRECONDITION_FAILED -> WriteConditions.failed(condition);
+            default -> refused(refused, key, VersionSelector.LATEST);
+        };
+    }
+
+    /** For a multipart upload. */
+    static RequestException refused(RefusedException refused, String key, String uploadId) {
+        return switch (refused.refusal()) {
+            case NO_SUCH_UPLOAD -> noSuchUpload(uploadId);
+            default -> refused(refused, key, VersionSelector.LATEST);
+        };
+    }
+
+    /** For one of many deletions. */
+    public static RequestException refused(Refusal refusal, DeleteTarget target) {
+        return refusal == Refusal.PRECONDITION_FAILED
+                ? WriteConditions.failed(target)
+                : Refusals.toS3(new RefusedException(refusal));
+    }
+
+    static RequestException noSuchUpload(String uploadId) {
+        return new RequestException(RequestError.NO_SUCH_UPLOAD).with("UploadId", uploadId);
+    }
+}

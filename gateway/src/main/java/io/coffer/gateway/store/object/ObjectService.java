@@ -1,0 +1,399 @@
+package io.coffer.gateway.store.object;
+
+import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.object.CompleteReply;
+import io.coffer.common.metadata.object.ComposeSource;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.DeleteReply;
+import io.coffer.common.metadata.object.DeleteTarget;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.ObjectQuery;
+import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.ObjectVersion;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.PutReply;
+import io.coffer.common.metadata.object.VersionChange;
+import io.coffer.common.metadata.object.VersionLock;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.RenameConditions;
+import io.coffer.gateway.core.header.RenameSource;
+import io.coffer.gateway.core.header.WriteConditions;
+import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Refusals;
+import io.coffer.gateway.store.payload.DataKeys;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and changes objects for every protocol. It takes values, not requests, and it owns the encryption and compression of the data, the
+ * digests, the conditions, the commit and its repetition. The caller has authorised the sender and chosen the {@link WriteEncryption}.
+ *
+ * <p>{@link BodyIngest#admit} is the place for a limit on uploads. Thread-safe; every call blocks the caller's thread.
+ */
+public final class ObjectService {
+    /** About half a millisecond of work. With 1,000 keys in one command, concurrent requests had four times their usual p99 latency. */
+    private static final int DELETIONS_PER_COMMAND = 40;
+
+    private final MetadataService metadata;
+    private final ObjectReader reader;
+    private final ObjectLookup lookup;
+    private final BucketLister lister;
+    private final ChecksumRules checksums;
+    private final BodyIngest ingest;
+    private final Appender appender;
+    private final Copies copies;
+    private final MultipartUploads uploads;
+
+    /** @param random a source for the calling thread */
+    public ObjectService(
+            MetadataService metadata, ObjectReader reader, ObjectWriter writer, Supplier<RandomGenerator> random) {
+        this.metadata = metadata;
+        this.reader = reader;
+        this.lookup = new ObjectLookup(metadata);
+        this.lister = new BucketLister(metadata);
+        this.checksums = new ChecksumRules(metadata);
+        this.ingest = new BodyIngest(metadata, lookup, writer);
+        this.appender = new Appender(metadata, lookup, ingest);
+        this.copies = new Copies(new ObjectCopier(lookup, reader, writer), ingest);
+        this.uploads = new MultipartUploads(metadata, lookup, ingest, copies, checksums, random);
+    }
+
+    /** Finds versions, parts and uploads without the checks of {@link #get}. */
+    public ObjectLookup lookup() {
+        return lookup;
+    }
+
+    /** Lists objects, versions and uploads. */
+    public BucketLister list() {
+        return lister;
+    }
+
+    public MultipartUploads uploads() {
+        return uploads;
+    }
+
+    /**
+     * Looks a version up once and checks it. The result is never a delete marker.
+     *
+     * @param window the bytes to locate for {@link #open}; {@link Window#NONE} for the metadata alone
+     */
+    public ObjectReply get(Bucket bucket, String key, VersionSelector version, Window window, VersionCheck check)
+            throws RequestException {
+        ObjectReply reply;
+        try {
+            reply = lookup.locate(bucket, key, version, window);
+        } catch (RefusedException e) {
+            if (e.refusal() == Refusal.NO_SUCH_PART && window instanceof Window.Part(int number)) {
+                int parts = lookup.require(bucket, key, version).parts();
+                throw new RequestException(RequestError.INVALID_PART_NUMBER)
+                        .with("ActualPartCount", Integer.toString(Math.max(1, parts)))
+                        .with("PartNumberRequested", Integer.toString(number));
+            }
+            throw ObjectErrors.refused(e, key, version);
+        }
+        if (reply.version().deleteMarker()) {
+            throw check.deleteMarker(reply.version(), version);
+        }
+        check.require(reply.version());
+        return reply;
+    }
+
+    /** Like {@link #get}, for the metadata alone. */
+    public ObjectVersion head(Bucket bucket, String key, VersionSelector version, VersionCheck check)
+            throws RequestException {
+        return get(bucket, key, version, Window.NONE, check).version();
+    }
+
+    /**
+     * Opens the bytes that {@link #get} has located. Their first piece is read already, so unreadable bytes fail before the response begins.
+     *
+     * @param keys null if the version is not encrypted
+     */
+    public S3Response.Body open(Bucket bucket, String key, ObjectReply found, @Nullable DataKeys keys)
+            throws RequestException {
+        return reader.body(bucket, key, found, keys);
+    }
+
+    /** Opens a range of a version that was found earlier. */
+    public S3Response.Body open(Bucket bucket, ObjectVersion version, long offset, long length, @Nullable DataKeys keys)
+            throws RequestException {
+        String key = version.key();
+        try {
+            List<DataRun> runs = metadata.query(
+                            bucket,
+                            key,
+                            partition -> new ObjectQuery.ReadRuns(partition, key, version.version(), offset, length))
+                    .runs();
+            return open(bucket, key, new ObjectReply(version, offset, length, runs), keys);
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    /** Refuses a checksum algorithm that the cluster cannot store yet. Every write checks this; a front end may check earlier. */
+    public void requireStorable(@Nullable ChecksumAlgorithm algorithm) throws RequestException {
+        checksums.requireStorable(algorithm);
+    }
+
+    /**
+     * Stores an object: the bytes become durable first, and then one command makes them the current version. Without a checksum from the client,
+     * the object gets Amazon's default one, which costs a tenth as much as its ETag.
+     */
+    public Committed<PutReply> put(NewObject object, IncomingBody body) throws RequestException, IOException {
+        long length = body.bytes().length();
+        ChecksumAlgorithm named = body.expected().algorithm().orElse(null);
+        checksums.requireStorable(named);
+        ChecksumAlgorithm algorithm = named == null ? ChecksumAlgorithm.DEFAULT : named;
+        ingest.checkEarly(object, length);
+        try {
+            return ingest.receive(
+                    ingest.admit(object, length, false),
+                    body,
+                    object.encryption(),
+                    (stored, digests) -> ingest.commitObject(
+                            object,
+                            stored,
+                            object.encryption().etag(digests),
+                            stored.size(),
+                            digests.stored(algorithm)),
+                    algorithm);
+        } catch (RefusedException e) {
+            throw ObjectErrors.refused(e, object.key(), object.condition());
+        }
+    }
+
+    /** Appends to an object, or creates it. The reply describes the whole object, and the other values the appended bytes. */
+    public Committed<CompleteReply> append(NewObject object, IncomingBody body, AppendRules rules)
+            throws RequestException, IOException {
+        checksums.requireStorable(body.expected().algorithm().orElse(null));
+        return appender.append(object, body, rules);
+    }
+
+    /** Returns whether a copy reads the source's bytes, and so may take long. If it does, its condition is checked now. */
+    public boolean prepareCopy(ObjectCopy copy) throws RequestException {
+        boolean slow = copies.readsBytes(copy);
+        if (slow) {
+            ingest.checkEarly(copy.target(), 0);
+        }
+        return slow;
+    }
+
+    /** Copies a version, sharing its bytes where possible. */
+    public Copied<ObjectCopy, PutReply> copy(ObjectCopy copy, Replan<ObjectCopy> replan)
+            throws RequestException, IOException {
+        checksums.requireStorable(copy.algorithm());
+        return copies.copy(copy, replan);
+    }
+
+    /** Copies a current version onto itself with other attributes, sharing its bytes. Returns false if it was replaced or deleted meanwhile. */
+    public boolean replaceAttributes(Bucket bucket, ObjectVersion version, ObjectAttributes attributes)
+            throws RequestException {
+        String key = version.key();
+        try {
+            metadata.submit(
+                    bucket,
+                    key,
+                    partition -> new ObjectCommand.PutObject(
+                            partition,
+                            key,
+                            version.owner(),
+                            version.etag(),
+                            version.size(),
+                            version.checksum(),
+                            attributes,
+                            new Payload.Shared(partition, key, version.version(), 0, version.size()),
+                            new WriteCondition(List.of(version.etag()), List.of()),
+                            bucket.versioning()));
+            return true;
+        } catch (RefusedException e) {
+            return switch (e.refusal()) {
+                case SOURCE_CHANGED, PRECONDITION_FAILED, NO_SUCH_KEY -> false;
+                default -> throw Refusals.toS3(e);
+            };
+        }
+    }
+
+    /**
+     * A composition or a rename is one command, so its keys must be in one partition; otherwise the error is NotImplemented. Both calls check
+     * this; a front end may check earlier.
+     */
+    public static void requireSamePartition(Bucket bucket, String key, String other) throws RequestException {
+        if (!MetadataService.partitionOf(bucket, key).equals(MetadataService.partitionOf(bucket, other))) {
+            throw new RequestException(
+                            RequestError.NOT_IMPLEMENTED,
+                            "Both keys must be in one partition of the bucket; CopyObject copies between partitions")
+                    .with("Key", other);
+        }
+    }
+
+    /** Concatenates objects of the bucket into a new one, atomically and without copying their bytes. */
+    public CompleteReply compose(NewObject object, List<ComposeSource> sources) throws RequestException {
+        Bucket bucket = object.bucket();
+        String key = object.key();
+        for (ComposeSource source : sources) {
+            requireSamePartition(bucket, key, source.key());
+        }
+        try {
+            return metadata.submit(
+                    bucket,
+                    key,
+                    partition -> new ObjectCommand.ComposeObject(
+                            partition,
+                            key,
+                            object.owner(),
+                            sources,
+                            object.attributes(),
+                            object.condition(),
+                            bucket.versioning()));
+        } catch (RefusedException e) {
+            RequestException error = ObjectErrors.refused(e, key, object.condition());
+            throw switch (e.refusal()) {
+                // The detail names the source. Without one, the refusal is about the new object's condition.
+                case NO_SUCH_KEY, NO_SUCH_VERSION, SOURCE_CONDITION_FAILED ->
+                    e.detail().isEmpty() ? error : error.with("Key", e.detail());
+                default -> error;
+            };
+        }
+    }
+
+    /** Moves an object atomically. With versioning, the new key gets a version and the old key a delete marker. */
+    public PutReply rename(Rename rename) throws RequestException {
+        Bucket bucket = rename.bucket();
+        requireSamePartition(bucket, rename.key(), rename.source());
+        try {
+            return metadata.submit(
+                    bucket,
+                    rename.key(),
+                    partition -> new ObjectCommand.RenameObject(
+                            partition,
+                            rename.source(),
+                            rename.version(),
+                            rename.sourceCondition(),
+                            rename.key(),
+                            rename.condition(),
+                            bucket.versioning(),
+                            bucket.owner(),
+                            rename.token()));
+        } catch (RefusedException e) {
+            throw switch (e.refusal()) {
+                case PRECONDITION_FAILED -> WriteConditions.failed(RenameConditions.named(rename.condition()));
+                case SOURCE_CONDITION_FAILED ->
+                    WriteConditions.failed(
+                            RenameSource.HEADER + "-" + RenameConditions.named(rename.sourceCondition()));
+                default -> ObjectErrors.refused(e, rename.source(), VersionSelector.LATEST);
+            };
+        }
+    }
+
+    /** Changes the tags, the ACL or the lock of a version without making a new one. A delete marker counts as missing. */
+    public PutReply change(Bucket bucket, String key, VersionSelector version, VersionChange change)
+            throws RequestException {
+        return change(bucket, key, version, version, change, null);
+    }
+
+    /**
+     * The same, with the errors of {@link #head} if the version is missing.
+     *
+     * @param asked the version as the client names it
+     * @param target the version to change, which is exact if the permission rests on one version
+     */
+    public PutReply change(
+            Bucket bucket,
+            String key,
+            VersionSelector asked,
+            VersionSelector target,
+            VersionChange change,
+            @Nullable VersionCheck check)
+            throws RequestException {
+        try {
+            return metadata.submit(
+                    bucket, key, partition -> new ObjectCommand.ChangeVersion(partition, key, target, change));
+        } catch (RefusedException e) {
+            if (check != null && (e.refusal() == Refusal.NO_SUCH_KEY || e.refusal() == Refusal.NO_SUCH_VERSION)) {
+                head(bucket, key, asked, check);
+            }
+            throw ObjectErrors.refused(e, key, asked);
+        }
+    }
+
+    /** Deletes an object or a version. Deleting a missing one succeeds. */
+    public DeleteReply delete(Bucket bucket, DeleteTarget target) throws RequestException {
+        try {
+            DeleteReply reply = metadata.submit(
+                    bucket,
+                    target.key(),
+                    partition ->
+                            new ObjectCommand.DeleteObject(partition, target, bucket.versioning(), bucket.owner()));
+            if (reply.refusal() != null) {
+                throw new RefusedException(reply.refusal());
+            }
+            return reply;
+        } catch (RefusedException e) {
+            throw e.refusal() == Refusal.PRECONDITION_FAILED
+                    ? WriteConditions.failed(target)
+                    : ObjectErrors.refused(e, target.key(), target.condition());
+        }
+    }
+
+    /**
+     * Deletes many objects or versions, in several commands so that other requests are served in between. If a command fails, the earlier
+     * deletions stay.
+     *
+     * @return a reply for each target, in their order; {@link ObjectErrors} explains a refusal in one
+     */
+    public List<DeleteReply> deleteAll(Bucket bucket, List<DeleteTarget> targets) throws RequestException {
+        Map<Partition, List<Integer>> byPartition = new LinkedHashMap<>();
+        for (int i = 0; i < targets.size(); i++) {
+            byPartition
+                    .computeIfAbsent(
+                            MetadataService.partitionOf(bucket, targets.get(i).key()), _ -> new ArrayList<>())
+                    .add(i);
+        }
+        DeleteReply[] replies = new DeleteReply[targets.size()];
+        for (List<Integer> indexes : byPartition.values()) {
+            for (int from = 0; from < indexes.size(); from += DELETIONS_PER_COMMAND) {
+                List<Integer> batch = indexes.subList(from, Math.min(indexes.size(), from + DELETIONS_PER_COMMAND));
+                List<DeleteReply> answered =
+                        deleteBatch(bucket, batch.stream().map(targets::get).toList());
+                for (int i = 0; i < batch.size(); i++) {
+                    replies[batch.get(i)] = answered.get(i);
+                }
+            }
+        }
+        return List.of(replies);
+    }
+
+    private List<DeleteReply> deleteBatch(Bucket bucket, List<DeleteTarget> targets) throws RequestException {
+        try {
+            return metadata.submit(
+                            bucket,
+                            targets.getFirst().key(),
+                            partition -> new ObjectCommand.DeleteObjects(
+                                    partition, targets, bucket.versioning(), bucket.owner()))
+                    .replies();
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
+        }
+    }
+
+    /** Whether the cluster records that a legal hold was released, so that a version without that record never had a hold. */
+    public boolean recordsReleasedHolds() throws RequestException {
+        return metadata.hasReached(VersionLock.releasedSince());
+    }
+}

@@ -1,0 +1,22 @@
+package io.coffer.gateway.store.object;
+
+import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.gateway.store.payload.DataKeys;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A copy of a range into a part that its sender is allowed to make.
+ *
+ * @param sourceKeys null if the source is not encrypted
+ */
+public record PartCopy(SourceRange range, @Nullable DataKeys sourceKeys, NewPart target) {
+    CopyEncryption encryption() {
+        return new CopyEncryption(target.encryption(), sourceKeys);
+    }
+
+    /** If the upload names no algorithm, a checksum is not worth reading the bytes. */
+    boolean mustRead() {
+        ChecksumAlgorithm wanted = target.upload().checksumAlgorithm();
+        return wanted != null && range.knownChecksum(wanted) == null;
+    }
+}
