@@ -226,6 +226,8 @@ final class ArchitectureTest {
         check(noClasses()
                 .that()
                 .resideInAnyPackage(packages("dataserver"))
+                .and()
+                .doNotHaveSimpleName("DoubtfulMembers") // It only ever reports a member as incomplete.
                 .should()
                 .callMethodWhere(describe(
                         "reads a write quorum or the completeness of a move, which Completeness evaluates",
