@@ -1,5 +1,5 @@
 <included>
-  <appender name="log" class="io.coffer.deploy.SafeConsole">
+  <appender name="log" class="io.coffer.deploy.observe.SafeConsole">
     <target>System.err</target>
     <encoder class="ch.qos.logback.classic.encoder.JsonEncoder">
       <withContext>false</withContext>

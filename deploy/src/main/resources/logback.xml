@@ -1,7 +1,7 @@
 <!-- Logs go to standard error: as lines, or with COFFER_LOG_FORMAT=json as one JSON object per line.
      COFFER_LOG_LEVEL sets the level of our own loggers. Standard output belongs to what a command prints. -->
 <configuration>
-  <turboFilter class="io.coffer.deploy.StartingGroups"/>
+  <turboFilter class="io.coffer.deploy.observe.RatisLogFilter"/>
   <include resource="logback-${COFFER_LOG_FORMAT:-text}.xml"/>
   <logger name="io.coffer" level="${COFFER_LOG_LEVEL:-INFO}"/>
   <!-- A store that leaves a hanging directory starts while Ratis still has the old groups registered with JMX, which Coffer does not use. -->

@@ -1,5 +1,5 @@
 /**
- * The launcher: wires the servers into processes, and the command line.
+ * The entry point of the {@code coffer} command, and the training run for its start-up cache.
  *
  * <p>May use: picocli, Jackson.
  */

@@ -19,6 +19,9 @@ public record BackupSource(
     /** Where the files of the groups are in a backup. */
     static final String GROUPS = "groups/";
 
+    /** The identity file, which only the backup of a single-node deployment has. */
+    public static final String STORE = "store";
+
     /** Where the cluster's key is in a backup. */
     public static final String CLUSTER_KEY = "keys/" + ClusterKey.FILE;
 

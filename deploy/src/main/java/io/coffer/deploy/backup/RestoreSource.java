@@ -236,4 +236,9 @@ public final class RestoreSource implements Closeable {
     public void close() throws IOException {
         target.close();
     }
+
+    /** Whether the backup is of a single-node deployment rather than a cluster. */
+    public boolean isOfSingleNode() {
+        return belongings().containsKey(BackupSource.STORE);
+    }
 }

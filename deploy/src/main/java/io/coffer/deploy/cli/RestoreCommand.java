@@ -70,7 +70,7 @@ public final class RestoreCommand implements Callable<Integer> {
         }
         Duration atMost = patience();
         try (RestoreSource source = from.open(spec.commandLine().getOut())) {
-            if (StoreRestore.fits(source)) {
+            if (source.isOfSingleNode()) {
                 new StoreRestore(
                                 config == null
                                         ? directories
@@ -97,7 +97,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
     /** Checks the files beside the metadata of a backup, as its restore does. */
     public static void verify(RestoreSource backup, RestoredMetadata states) throws IOException {
-        if (StoreRestore.fits(backup)) {
+        if (backup.isOfSingleNode()) {
             StoreRestore.verify(backup, states);
         } else {
             ClusterRestore.Secrets.of(backup, states, new SecureRandom());

@@ -47,7 +47,7 @@ public final class RoleCommands {
             this.type = type;
         }
 
-        abstract RoleProcess start(C config, ProcessEnvironment surroundings)
+        abstract RoleProcess start(C config, ProcessEnvironment environment)
                 throws StartException, IOException, InterruptedException;
 
         @Override
@@ -65,9 +65,9 @@ public final class RoleCommands {
                 System.err.println("coffer: " + e.getMessage());
                 return WRONG_USAGE;
             }
-            RemovedNodeExit dismissal = new RemovedNodeExit(() -> System.exit(RemovedNodeExit.EXIT_CODE));
-            try (StopSignal signal = StopSignal.listen(() -> dismissal.isTold() ? RemovedNodeExit.EXIT_CODE : DONE)) {
-                RoleProcess process = start(config, new ProcessEnvironment(environment, WallClock.SYSTEM, dismissal));
+            RemovedNodeExit removal = new RemovedNodeExit(() -> System.exit(RemovedNodeExit.EXIT_CODE));
+            try (StopSignal signal = StopSignal.listen(() -> removal.isTold() ? RemovedNodeExit.EXIT_CODE : DONE)) {
+                RoleProcess process = start(config, new ProcessEnvironment(environment, WallClock.SYSTEM, removal));
                 signal.ends(process::close);
                 System.out.println("ready: " + process.endpoints());
                 signal.awaitEnd();
@@ -75,7 +75,7 @@ public final class RoleCommands {
             } catch (StartException | IOException e) {
                 if (e.getCause() instanceof RefusedException refused && refused.refusal() == Refusal.NODE_REMOVED) {
                     // Heard before the first heartbeat was answered.
-                    dismissal.tell(refused.detail());
+                    removal.tell(refused.detail());
                     return RemovedNodeExit.EXIT_CODE;
                 }
                 System.err.println("coffer: " + e.getMessage());
@@ -95,9 +95,9 @@ public final class RoleCommands {
         }
 
         @Override
-        RoleProcess start(MetaserverConfig config, ProcessEnvironment surroundings)
+        RoleProcess start(MetaserverConfig config, ProcessEnvironment environment)
                 throws StartException, IOException, InterruptedException {
-            MetaserverProcess process = MetaserverProcess.start(config, surroundings);
+            MetaserverProcess process = MetaserverProcess.start(config, environment);
             process.madeCredentials()
                     .ifPresent(root -> root.introduction(
                                     new File(config.node().directory(), "keys/root"),
@@ -118,9 +118,9 @@ public final class RoleCommands {
         }
 
         @Override
-        RoleProcess start(DataserverConfig config, ProcessEnvironment surroundings)
+        RoleProcess start(DataserverConfig config, ProcessEnvironment environment)
                 throws StartException, IOException, InterruptedException {
-            return DataserverProcess.start(config, surroundings);
+            return DataserverProcess.start(config, environment);
         }
     }
 
@@ -135,9 +135,9 @@ public final class RoleCommands {
         }
 
         @Override
-        RoleProcess start(GatewayConfig config, ProcessEnvironment surroundings)
+        RoleProcess start(GatewayConfig config, ProcessEnvironment environment)
                 throws StartException, IOException, InterruptedException {
-            return GatewayProcess.start(config, surroundings);
+            return GatewayProcess.start(config, environment);
         }
     }
 }

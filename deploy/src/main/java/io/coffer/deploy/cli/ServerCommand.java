@@ -3,7 +3,7 @@ package io.coffer.deploy.cli;
 import io.coffer.common.config.ConfigException;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
-import io.coffer.deploy.config.MadeForMinio;
+import io.coffer.deploy.config.MinioConventions;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.SecretVariable;
 import io.coffer.deploy.config.ServerConfig;
@@ -167,18 +167,18 @@ public final class ServerCommand implements Callable<Integer> {
         ServerConfig config = ConfigLoader.load(
                 ServerConfig.class,
                 file == null
-                        ? ConfigSource.ofEnvironment(MadeForMinio.translated(environment), OTHER_VARIABLES)
+                        ? ConfigSource.ofEnvironment(MinioConventions.translated(environment), OTHER_VARIABLES)
                         : ConfigSource.ofFile(file, environment, OTHER_VARIABLES));
         if (!directories.isEmpty()) {
-            config = config.withDirectories(MadeForMinio.directories(directories));
+            config = config.withDirectories(MinioConventions.directories(directories));
         }
         if (s3 != null) {
-            config = config.withS3(MadeForMinio.address(s3));
-        } else if (file == null && MadeForMinio.isIn(environment, config.directories())) {
-            config = config.withS3(MadeForMinio.everywhere(config.s3().address()));
+            config = config.withS3(MinioConventions.address(s3));
+        } else if (file == null && MinioConventions.isIn(environment, config.directories())) {
+            config = config.withS3(MinioConventions.everywhere(config.s3().address()));
         }
         if (admin != null) {
-            config = config.withAdmin(MadeForMinio.address(admin));
+            config = config.withAdmin(MinioConventions.address(admin));
         }
         return config;
     }

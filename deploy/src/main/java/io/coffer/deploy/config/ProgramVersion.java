@@ -7,7 +7,7 @@ import io.coffer.common.metadata.cluster.ClusterQuery;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The release of this program, and the note that its cluster is still at the version of an earlier one. */
+/** The release of this program. It also logs when the cluster is still at the version of an earlier release. */
 public final class ProgramVersion {
     private static final Logger LOG = LoggerFactory.getLogger(ProgramVersion.class);
 

@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The addresses of proxies, as the configuration lists them. */
+/** Parses the configured addresses and address ranges of proxies. */
 public record ProxyRanges(List<IpRange> ranges) implements Predicate<InetAddress> {
     /** @throws IllegalArgumentException for what is neither an address nor a range */
     public static ProxyRanges of(List<String> texts) {

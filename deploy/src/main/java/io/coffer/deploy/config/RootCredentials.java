@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The key pair of the root account: from the environment, or made at the first start and kept where only the owner reads.
+ * The key pair of the root account. It comes from the environment, or is generated at the first start and stored in a file that only its owner can read.
  *
  * @param made whether it was made just now, to be printed this once
  */

@@ -7,10 +7,7 @@ import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Variables of the environment whose value may be in a file instead, as containers are given secrets: the variable with {@code _FILE} behind its
- * name names it.
- */
+/** Reads an environment variable, or the file named by the same variable with the suffix {@code _FILE}, which is how containers receive secrets. */
 public final class SecretVariable {
     public static final String FILE = "_FILE";
 

@@ -2,7 +2,7 @@ package io.coffer.deploy.config;
 
 import org.jspecify.annotations.Nullable;
 
-/** A server that can't start, with the one line that tells an operator why. */
+/** A failed start, with a one-line reason for the operator. */
 public final class StartException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -25,7 +25,6 @@ import io.coffer.deploy.backup.RestoreSource;
 import io.coffer.deploy.config.MetaserverConfig;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
-import io.coffer.deploy.single.StoreRestore;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.metaserver.MetaServerIdentity;
 import io.coffer.metaserver.MetadataRestore;
@@ -43,8 +42,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Founds the metadata of a cluster anew from a backup, in the directory of one metaserver. That becomes a new node with the old cluster's id, key and
- * authority, and the only member of every group. Until everything is read and compared with the dataservers, nothing is changed here or there.
+ * Restores the metadata of a cluster from a backup into the directory of one metaserver. It becomes a new node with the old cluster's id, key and
+ * authority, and the only member of every group. Nothing changes on any node until everything is read and compared with the dataservers.
  */
 public final class ClusterRestore {
     /** How long dataservers are waited for, unless an operator says otherwise. */
@@ -66,7 +65,7 @@ public final class ClusterRestore {
     }
 
     public void run() throws StartException, IOException, InterruptedException {
-        if (StoreRestore.fits(backup)) {
+        if (backup.isOfSingleNode()) {
             throw new BackupException("the backup is of a store of one process, not of a cluster");
         }
         String path = config.node().directory();

@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Keeps a program out of a cluster whose version it doesn't know, before it has changed anything on its disks. */
+/** Stops a process that does not know the cluster version, before it changes anything on its disks. */
 final class ClusterVersion {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the join token of a node's configuration, and notices when it contradicts the rest. */
+/** Reads the join token from a node's configuration, and detects when it contradicts the other settings. */
 final class ConfiguredToken {
     private static final Logger LOG = LoggerFactory.getLogger(ConfiguredToken.class);
     private static final int MAX_BYTES = 4096;

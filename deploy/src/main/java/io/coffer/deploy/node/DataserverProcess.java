@@ -54,7 +54,7 @@ public final class DataserverProcess implements RoleProcess {
     private final CloseStack resources = new CloseStack();
     private final String reachedAt;
 
-    private DataserverProcess(DataserverConfig config, ProcessEnvironment surroundings)
+    private DataserverProcess(DataserverConfig config, ProcessEnvironment environment)
             throws StartException, IOException, InterruptedException {
         SecureRandom random = new SecureRandom();
         this.reachedAt = config.chunks().reachedAt().toString();
@@ -64,7 +64,7 @@ public final class DataserverProcess implements RoleProcess {
                     config.tracing(), "coffer-dataserver", config.node().name()));
             String host = config.chunks().reachedAt().host();
             JoinedNode node = resources.add(
-                    JoinedNode.join(config.node(), Node.Role.DATASERVER, List.of(host), surroundings.clock(), random));
+                    JoinedNode.join(config.node(), Node.Role.DATASERVER, List.of(host), environment.clock(), random));
             RemoteMetadataClient metadata = resources.add(new RemoteMetadataClient(
                     node.connector(), node.seeds(), RemoteMetadataClient.Settings.DEFAULT, Ticker.SYSTEM));
             node.follow(metadata.watch()::current);
@@ -96,7 +96,7 @@ public final class DataserverProcess implements RoleProcess {
                             millis -> new Heartbeat(
                                     self.id(), data.registeredDisks(), millis, KnownVersions.OWN, Optional.of(self)),
                             clock,
-                            surroundings.dismissal()::tell))
+                            environment.removal()::tell))
                     .awaitAnswer();
             resources.add(Presence.register(self, map, () -> register(registration, self)));
             role.startJobs(
@@ -120,9 +120,9 @@ public final class DataserverProcess implements RoleProcess {
         }
     }
 
-    public static DataserverProcess start(DataserverConfig config, ProcessEnvironment surroundings)
+    public static DataserverProcess start(DataserverConfig config, ProcessEnvironment environment)
             throws StartException, IOException, InterruptedException {
-        return new DataserverProcess(config, surroundings);
+        return new DataserverProcess(config, environment);
     }
 
     /** Opens the disks without waiting for those that hang. */
@@ -178,7 +178,7 @@ public final class DataserverProcess implements RoleProcess {
 
     /** It waits without a limit: during a restore, which lists its disks and may take hours, nobody takes registrations. */
     private static void register(NodeRegistration registration, Node self) throws StartException, InterruptedException {
-        StartupRetry.withoutLimit(
+        StartupRetry.indefinitely(
                 "not registered yet: no metaserver answers, or the metadata are being restored", () -> {
                     try {
                         return Optional.of(registration.run(self));

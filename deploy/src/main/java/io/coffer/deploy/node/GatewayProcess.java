@@ -41,7 +41,7 @@ public final class GatewayProcess implements RoleProcess {
     private final Duration drain;
     private volatile boolean stopping;
 
-    private GatewayProcess(GatewayConfig config, ProcessEnvironment surroundings)
+    private GatewayProcess(GatewayConfig config, ProcessEnvironment environment)
             throws StartException, IOException, InterruptedException {
         this.drain = config.shutdown().drain();
         SecureRandom random = new SecureRandom();
@@ -51,7 +51,7 @@ public final class GatewayProcess implements RoleProcess {
                     config.tracing(), "coffer-gateway", config.node().name()));
             HostPort reachedAt = new Listen(config.s3().address(), config.advertise()).reachedAt();
             JoinedNode node = resources.add(JoinedNode.join(
-                    config.node(), Node.Role.GATEWAY, List.of(reachedAt.host()), surroundings.clock(), random));
+                    config.node(), Node.Role.GATEWAY, List.of(reachedAt.host()), environment.clock(), random));
             // Thread wake-ups dominate a small read, so the same threads serve the client and the metaserver
             // connection.
             EventLoops loops = resources.add(EventLoops.start("s3"));
@@ -62,7 +62,7 @@ public final class GatewayProcess implements RoleProcess {
             ClusterClock clock = node.clock();
             Consumer<String> end = why -> {
                 metadata.dismiss(why);
-                surroundings.dismissal().tell(why);
+                environment.removal().tell(why);
             };
             resources
                     .add(HeartbeatSender.start(metadata, node.identity().node(), List::of, clock, end))
@@ -83,8 +83,8 @@ public final class GatewayProcess implements RoleProcess {
                     node.gatewayParts(stores, map, policy, EncryptionRoots.given(config.encryption(), random)),
                     new GatewayRole.Health(
                             () -> stopping ? Optional.of("it is about to end") : notReady(map.get()), () -> true));
-            FirstRegion.check(Switches.of(config.switches()).get(Switch.REGION), metadata);
-            RootKey.ensure(role.gateway(), metadata, surroundings.environment());
+            RegionCheck.check(Switches.of(config.switches()).get(Switch.REGION), metadata);
+            RootAccountKey.ensure(role.gateway(), metadata, environment.variables());
             this.endpoints = role.listen(node.keys(), loops, UnaryOperator.identity());
             metadata.watch()
                     .listen(new RestoreWatch(
@@ -102,9 +102,9 @@ public final class GatewayProcess implements RoleProcess {
         }
     }
 
-    public static GatewayProcess start(GatewayConfig config, ProcessEnvironment surroundings)
+    public static GatewayProcess start(GatewayConfig config, ProcessEnvironment environment)
             throws StartException, IOException, InterruptedException {
-        return new GatewayProcess(config, surroundings);
+        return new GatewayProcess(config, environment);
     }
 
     private static Optional<String> notReady(ClusterMap map) {

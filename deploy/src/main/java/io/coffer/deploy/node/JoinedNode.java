@@ -41,11 +41,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A process' place in its cluster: its directory, which it holds under a lock, who it is, and the certificate that proves it, renewed as
- * time passes.
- */
-public final class JoinedNode implements AutoCloseable {
+/** A process's membership in a cluster: its locked directory, its identity, and its certificate, which is renewed periodically. */
+final class JoinedNode implements AutoCloseable {
     static final String LOCK = "lock";
     static final String KEYS = RootCredentials.KEYS;
 

@@ -78,7 +78,7 @@ public final class MetaserverProcess implements RoleProcess {
     private final HttpServer admin;
     private final Optional<RootCredentials> made;
 
-    private MetaserverProcess(MetaserverConfig config, ProcessEnvironment surroundings)
+    private MetaserverProcess(MetaserverConfig config, ProcessEnvironment environment)
             throws StartException, IOException, InterruptedException {
         this.config = config;
         SecureRandom random = new SecureRandom();
@@ -88,7 +88,7 @@ public final class MetaserverProcess implements RoleProcess {
         try {
             resources.add(TraceSender.start(
                     config.tracing(), "coffer-metaserver", config.node().name()));
-            JoinedNode node = resources.add(enter(config.hosts(), surroundings.clock(), random));
+            JoinedNode node = resources.add(enter(config.hosts(), environment.clock(), random));
             MetaServer meta = resources.add(open(node, raft, random));
             ConfiguredToken.checkCluster(
                     config.node(), node.identity(), meta.storedMap().orElse(ClusterMap.EMPTY));
@@ -102,7 +102,7 @@ public final class MetaserverProcess implements RoleProcess {
                     server(node),
                     client -> admission(
                             new NodeAdmission(client, key, CertificateAuthority.NODE_LIFE, meta.clock(), random)),
-                    surroundings.dismissal()::tell,
+                    environment.removal()::tell,
                     random);
             node.follow(meta.watch()::current);
 
@@ -122,7 +122,7 @@ public final class MetaserverProcess implements RoleProcess {
                     config.gateway(),
                     node.gatewayParts(stores, map, policy, RootKeys.NONE),
                     new GatewayRole.Health(() -> MetaserverRole.notReady(meta), () -> true));
-            this.made = rootKey(node, gateway.gateway(), metadata, surroundings.environment(), random);
+            this.made = rootKey(node, gateway.gateway(), metadata, environment.variables(), random);
             MetaserverRole role = new MetaserverRole(context, meta, map);
             role.startJobs(
                     stores,
@@ -141,9 +141,9 @@ public final class MetaserverProcess implements RoleProcess {
         }
     }
 
-    public static MetaserverProcess start(MetaserverConfig config, ProcessEnvironment surroundings)
+    public static MetaserverProcess start(MetaserverConfig config, ProcessEnvironment environment)
             throws StartException, IOException, InterruptedException {
-        return new MetaserverProcess(config, surroundings);
+        return new MetaserverProcess(config, environment);
     }
 
     private JoinedNode enter(List<String> hosts, WallClock clock, SecureRandom random)
@@ -248,14 +248,14 @@ public final class MetaserverProcess implements RoleProcess {
             SecureRandom random)
             throws StartException, InterruptedException {
         if (!config.initialize()) {
-            RootKey.ensure(gateway, metadata, environment);
+            RootAccountKey.ensure(gateway, metadata, environment);
             return Optional.empty();
         }
-        if (RootCredentials.given(environment).isEmpty() && RootKey.exists(metadata, node.clusterKey())) {
+        if (RootCredentials.given(environment).isEmpty() && RootAccountKey.exists(metadata, node.clusterKey())) {
             return Optional.empty();
         }
         RootCredentials root = RootCredentials.find(environment, node.keys(), random);
-        RootKey.ensure(gateway, metadata, root);
+        RootAccountKey.ensure(gateway, metadata, root);
         return root.made() ? Optional.of(root) : Optional.empty();
     }
 

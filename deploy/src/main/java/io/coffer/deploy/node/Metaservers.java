@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** What is known of the other nodes: first the metaservers that the configuration names, then the map as well. Thread-safe. */
+/** The known metaservers and removed nodes: at first from the configuration, and later also from the cluster map. Thread-safe. */
 final class Metaservers {
     private final List<HostPort> configured;
     private volatile Supplier<ClusterMap> map = () -> ClusterMap.EMPTY;

@@ -4,10 +4,10 @@ import io.coffer.common.time.WallClock;
 import java.util.Map;
 
 /**
- * What a process of a cluster gets from outside beside its configuration.
+ * The inputs of a cluster process besides its configuration.
  *
- * @param environment variables
- * @param clock this host's
- * @param dismissal told when this process is no node of the cluster any more
+ * @param variables the environment variables
+ * @param clock the clock of this host
+ * @param removal is notified when this node is removed from the cluster
  */
-public record ProcessEnvironment(Map<String, String> environment, WallClock clock, RemovedNodeExit dismissal) {}
+public record ProcessEnvironment(Map<String, String> variables, WallClock clock, RemovedNodeExit removal) {}

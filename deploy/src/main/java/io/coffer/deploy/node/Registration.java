@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
 
-/** Puts a process on the cluster map at its start. */
+/** Adds a process to the cluster map at its start. */
 final class Registration {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 

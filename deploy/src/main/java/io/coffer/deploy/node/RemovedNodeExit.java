@@ -4,10 +4,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Ends this process when it hears that it is no node of the cluster any more, with an exit code by which whoever looks after it knows not to
- * start it again. Thread-safe.
- */
+/** Ends this process when its node is removed from the cluster, with an exit code that tells a supervisor not to restart it. Thread-safe. */
 public final class RemovedNodeExit {
     /**
      * The exit code, which docs/deploy/join.md and the units of systemd name: "permission denied" in sysexits.h. No JVM ends with it by

@@ -5,8 +5,8 @@ import io.coffer.common.id.NodeId;
 import java.util.function.Consumer;
 
 /**
- * Ends a gateway that was out of reach while the metadata were restored, as the restore has ended the others. Only a restore takes a node off the map without
- * listing it as removed. Called by one thread with each new map.
+ * Ends a gateway that was unreachable during a restore of the metadata, which has ended all other gateways. Only a restore takes a node off the map
+ * without listing it as removed. One thread calls it with each new map.
  */
 final class RestoreWatch implements Consumer<ClusterMap> {
     private final NodeId self;

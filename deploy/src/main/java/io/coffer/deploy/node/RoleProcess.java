@@ -1,6 +1,6 @@
 package io.coffer.deploy.node;
 
-/** A process that plays one role in a cluster. */
+/** A process that runs one role in a cluster. */
 public interface RoleProcess extends AutoCloseable {
     /** What it says behind {@code ready:} when it can serve. */
     String endpoints();

@@ -6,10 +6,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Waits, at a start, for what other processes have to bring about. */
+/** Repeats a step of the start that depends on other processes until it succeeds. */
 final class StartupRetry {
     /** A whole cluster may be starting on busy machines. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration PAUSE = Duration.ofMillis(250);
 
@@ -17,30 +17,30 @@ final class StartupRetry {
 
     private StartupRetry() {}
 
-    /** What is asked for again and again. */
+    /** The step that is repeated. */
     @FunctionalInterface
     interface Attempt<T> {
-        /** Empty to be asked again. */
+        /** Returns empty if the step has to be repeated. */
         Optional<T> get() throws InterruptedException, StartException;
     }
 
-    /** @param what to say when it doesn't come */
-    static <T> T until(String what, Attempt<T> attempt) throws StartException, InterruptedException {
-        return patiently(attempt).orElseThrow(() -> new StartException(what));
+    /** @param failure the message if the step does not succeed in time */
+    static <T> T until(String failure, Attempt<T> attempt) throws StartException, InterruptedException {
+        return untilTimeout(attempt).orElseThrow(() -> new StartException(failure));
     }
 
-    /** @param what to log now and then while it doesn't come */
-    static <T> T withoutLimit(String what, Attempt<T> attempt) throws StartException, InterruptedException {
-        Optional<T> found = patiently(attempt);
+    /** @param failure the message that is logged periodically until the step succeeds */
+    static <T> T indefinitely(String failure, Attempt<T> attempt) throws StartException, InterruptedException {
+        Optional<T> found = untilTimeout(attempt);
         while (found.isEmpty()) {
-            LOG.warn("{}", what);
-            found = patiently(attempt);
+            LOG.warn("{}", failure);
+            found = untilTimeout(attempt);
         }
         return found.get();
     }
 
-    private static <T> Optional<T> patiently(Attempt<T> attempt) throws StartException, InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+    private static <T> Optional<T> untilTimeout(Attempt<T> attempt) throws StartException, InterruptedException {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         Optional<T> found = attempt.get();
         while (found.isEmpty() && System.nanoTime() - deadline <= 0) {
             Thread.sleep(PAUSE);

@@ -35,8 +35,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Finds the dataservers of a cluster that is being restored, and surveys their disks. Those of the backup are looked for where they were. Those that joined
- * or moved since, and those that start now, call the metaserver's address, where a {@link RollCall} listens. Used by one thread.
+ * Finds the dataservers of a cluster that is being restored, and surveys their disks. Dataservers in the backup are contacted at their recorded
+ * addresses. Those that joined, moved or started since then call the metaserver's address, where a {@link RollCall} listens. Not thread-safe.
  */
 final class SurvivingDataservers implements AutoCloseable {
     /** Within this time every dataserver that runs has sent several heartbeats. */

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The certificates of a process, as the section {@code tls} says: given files or a self-made one, and a directory of more. */
+/** The certificates that the section {@code tls} configures: given files or a self-signed certificate, and a directory of further ones. */
 final class Certificates implements TlsSource {
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
 

@@ -14,10 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 
-/**
- * The protection policy of buckets that name none: decided when the cluster is founded, kept as a named value of the system group. Its
- * bytes are the policy's text.
- */
+/** The protection scheme of buckets without a policy. It is chosen when the cluster is founded, and stored as text in a named value of the system group. */
 public final class DefaultPolicy {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 

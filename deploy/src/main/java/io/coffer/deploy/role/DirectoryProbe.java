@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out whether the disk of a directory answers, before a start depends on it. It reads the directory, sets its time to the one that it has,
- * and syncs it, so no file appears in an empty mount point. An error is an answer, which the start reports later. Thread-safe.
+ * Checks whether the disk of a directory responds, before a start depends on it. It reads the directory, sets its modification time to the current value
+ * and syncs it, so no file appears in an empty mount point. An error counts as a response, and the start reports it later. Thread-safe.
  */
 public final class DirectoryProbe {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryProbe.class);

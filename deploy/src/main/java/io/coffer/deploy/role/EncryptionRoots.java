@@ -19,14 +19,14 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The root keys that a configuration names: from the environment, from files, from Vault. */
+/** Loads the configured root keys from the environment, from files or from Vault. */
 public final class EncryptionRoots {
     private static final Logger LOG = LoggerFactory.getLogger(EncryptionRoots.class);
     private static final int MAX_FILE_BYTES = 4096;
 
     private EncryptionRoots() {}
 
-    /** Of a process of a cluster, which encrypts with no keys but the customers' unless it was given a root key. */
+    /** The root keys of a cluster process. Without one, only customer-provided keys encrypt. */
     public static RootKeys given(ServerConfig.Encryption config, SecureRandom random) throws StartException {
         List<RootKey> keys = new ArrayList<>();
         if (!config.rootKey().isEmpty()) {
@@ -47,7 +47,7 @@ public final class EncryptionRoots {
         return keys.isEmpty() ? RootKeys.NONE : new RootKeys(keys, true);
     }
 
-    /** Of a store of one process: its own key serves where none is given, and opens what it has wrapped until then. */
+    /** The root keys of a single-node deployment. Its own key is the root key until one is configured, and still unwraps afterwards. */
     public static RootKeys withOwn(ServerConfig.Encryption config, ClusterKey own, SecureRandom random)
             throws StartException {
         RootKeys given = given(config, random);
@@ -57,7 +57,7 @@ public final class EncryptionRoots {
     }
 
     /** Warns of files with secrets that others than this process' user can read. */
-    public static void warnOfReadableFiles(ServerConfig.Encryption config) {
+    static void warnOfReadableFiles(ServerConfig.Encryption config) {
         List<String> files = new ArrayList<>(config.previousRootKeyFiles());
         files.add(config.rootKeyFile());
         files.add(config.vault().tokenFile());

@@ -12,7 +12,7 @@ import java.net.URI;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** The admin endpoint that every process has, and the URLs of endpoints. */
+/** Opens the admin endpoint that every process has, and builds the URLs of endpoints. */
 public final class Endpoints {
     private Endpoints() {}
 

@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where a gateway listens: the admin interface, S3 on one port or several, and the ports for sites alone. The ports of S3 share one limit of
- * connections, and those for sites have the same number for themselves, so that visitors there can't crowd out S3.
+ * The listeners of a gateway: the admin API, one or more ports for S3, and the ports that serve only sites. The S3 ports share one connection limit. The
+ * site ports have a separate limit of the same size, so that visitors cannot crowd out S3 clients.
  */
 public final class GatewayEndpoints {
     private final HttpServer admin;

@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notices disks' directories that are on one file system: they fail together, and each counts only its part of the space. */
-public final class SharedFileSystems {
+/** Detects disk directories that share a file system. They fail together, and each reports only its share of the space. */
+final class SharedFileSystems {
     private static final Logger LOG = LoggerFactory.getLogger(SharedFileSystems.class);
 
     /** The device of each disk that is there. */
@@ -21,7 +21,7 @@ public final class SharedFileSystems {
     private SharedFileSystems() {}
 
     /** Looks at the directories and logs a line for those that are together. A disk that isn't mounted counts for none until it is. */
-    public static SharedFileSystems of(List<DiskConfig> disks) {
+    static SharedFileSystems of(List<DiskConfig> disks) {
         SharedFileSystems all = new SharedFileSystems();
         for (DiskConfig disk : disks) {
             boolean becomesDisk = disk.expected().isEmpty()
@@ -56,7 +56,7 @@ public final class SharedFileSystems {
     }
 
     /** The files below a disk's directory. Who asks for their space has opened the disk: it counts from then on, if it was missing before. */
-    public RealFileSystem at(String path) {
+    RealFileSystem at(String path) {
         return RealFileSystem.at(path).sharedBy(() -> users(path));
     }
 

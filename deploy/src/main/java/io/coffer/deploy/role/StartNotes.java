@@ -12,12 +12,12 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a process says at its start about the cluster's switches: what they refuse, and what its own configuration lacks for them. */
-public record StartNotes(Switches switches, ServerConfig.S3 s3, boolean tlsEnabled) {
+/** Logs at the start which requests the cluster's switches refuse, and which settings this process lacks for them. */
+record StartNotes(Switches switches, ServerConfig.S3 s3, boolean tlsEnabled) {
     private static final Logger LOG = LoggerFactory.getLogger(StartNotes.class);
     private static final int HTTPS_PORT = 443;
 
-    public void log() {
+    void log() {
         SwitchNotes.refusals(switches).forEach(note -> LOG.info("{}", note));
         hints().forEach(note -> LOG.info("{}", note));
         if (refusesAll()) {

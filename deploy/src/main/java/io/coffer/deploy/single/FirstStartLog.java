@@ -6,10 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
-/**
- * Keeps the log of a store's first start to what a newcomer can use. Until it is closed, the parts of the store write warnings only, not how each
- * of them begins: unless somebody wants to read everything.
- */
+/** Keeps the log of the first start short for new users. Until it is closed, the three roles log only warnings, unless a more detailed log level is set. */
 final class FirstStartLog implements AutoCloseable {
     private static final List<String> PARTS =
             List.of("io.coffer.metaserver", "io.coffer.dataserver", "io.coffer.gateway");

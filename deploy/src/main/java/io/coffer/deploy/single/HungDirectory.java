@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A directory that a store goes on without, because its disk hung at a start or while its metadata were in use. In the second case, those metadata
- * and its disk with chunks stay open until it answers, and no other store of this process touches it before they are closed. Thread-safe.
+ * A directory that the server runs without, because its disk hung at the start or while its metadata were in use. In the second case, its metadata and
+ * chunks stay open until the disk responds, and the restarted server does not touch the directory before they are closed. Thread-safe.
  */
 final class HungDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(HungDirectory.class);

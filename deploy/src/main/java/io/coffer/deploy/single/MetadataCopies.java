@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a copy of the metadata, and of what belongs to them, in every directory of a store. A directory gets one when its disk is one of the store's:
- * nothing is written where a disk isn't mounted.
+ * Keeps a copy of the metadata and their accompanying files in every directory. A directory receives one only when its disk belongs to the store, so
+ * nothing is written to an empty mount point.
  */
 final class MetadataCopies implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataCopies.class);

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How far the metadata were when a disk was last told: the file {@code metadata} beside its chunks. Metadata that are behind it are an
- * old copy, which knows nothing of newer chunks. See docs/internals/formats/store-directory.md.
+ * The last known position of the metadata, stored in the file {@code metadata} beside the chunks of a disk. Metadata behind this position are an old
+ * copy that does not know the newer chunks. See docs/internals/formats/store-directory.md.
  *
  * @param entries the last entry that was applied, of each metadata group
  */

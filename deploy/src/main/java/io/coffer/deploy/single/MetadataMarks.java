@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells every disk now and then how far the metadata are, and looks at a start whether these are the same or later ones. */
+/** Periodically writes the position of the metadata to every disk, and checks at the start that the metadata are not older. */
 final class MetadataMarks implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataMarks.class);
 

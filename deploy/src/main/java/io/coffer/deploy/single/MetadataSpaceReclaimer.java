@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the metadata give back what they hold and don't need while a disk takes no chunks: each disk has a copy of them. It leaves them their
- * reserve, so it is full while they still have room, and they alone would see no reason.
+ * Makes the metadata release unused space while a disk is too full for chunks. Every disk holds a copy of the metadata and keeps a reserve for them, so
+ * the metadata alone would not notice the shortage.
  */
 final class MetadataSpaceReclaimer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataSpaceReclaimer.class);

@@ -12,7 +12,7 @@ import io.coffer.gateway.core.switches.Switches;
 import java.security.SecureRandom;
 import java.util.Map;
 
-/** Finds the settings and taken ports that would keep a store of one process from serving, before its start changes any file. */
+/** Detects invalid settings and occupied ports before the start of a single-node deployment changes any file. */
 final class StartChecks {
     private StartChecks() {}
 

@@ -24,11 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directories of a store together: whether it is a new one, who it is, and where its metadata are. The order in which they are
- * given doesn't matter.
+ * All directories of a single-node deployment, in any order. They determine whether the store is new, its identity, and where its metadata are.
  *
- * <p>A store is founded only where every directory is new. Until it can serve, each of them has a mark that says so, and what a failed or
- * interrupted founding left is taken away again.
+ * <p>A store is created only if every directory is new. Each directory carries a marker until the store can serve, so that the remains of a failed or
+ * interrupted creation can be removed.
  */
 final class StoreDirectories {
     private static final Logger LOG = LoggerFactory.getLogger(StoreDirectories.class);

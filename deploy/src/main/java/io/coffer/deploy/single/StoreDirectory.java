@@ -9,6 +9,7 @@ import io.coffer.common.io.MountPoints;
 import io.coffer.common.io.RealFileSystem;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.dataserver.format.DiskIdentity;
+import io.coffer.deploy.backup.BackupSource;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.StartException;
 import io.coffer.metaserver.MetaServerIdentity;
@@ -24,15 +25,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A directory that {@code coffer server} was given. docs/internals/formats/store-directory.md describes it. {@link StoreDirectories} decides
- * what becomes of it: looking at one changes nothing.
+ * One directory of {@code coffer server}, as docs/internals/formats/store-directory.md describes it. Inspecting a directory changes nothing;
+ * {@link StoreDirectories} decides how it is used.
  */
 public final class StoreDirectory {
     static final String DISK = "disk";
     static final String META = "meta";
     public static final String KEYS = RootCredentials.KEYS;
 
-    static final String STORE = "store";
+    static final String STORE = BackupSource.STORE;
 
     /** There while a store is founded: nothing in the directory was ever served. */
     private static final String FOUNDING = "founding";

@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files in {@code keys/} of a store of one process. A start chooses the intact copy of each among all directories. From then on, damaged files are
+ * The files in {@code keys/} of a single-node deployment. A start chooses the intact copy of each among all directories. From then on, damaged files are
  * replaced from memory, and only verified contents reach other directories and backups. Thread-safe.
  */
 final class StoreKeys {

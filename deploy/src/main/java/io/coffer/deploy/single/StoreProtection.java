@@ -19,9 +19,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 
 /**
- * Decides the scheme of a store of one process, for the buckets that have no policy of their own. The configuration has the last word. Without
- * it the number of directories decides, but an existing store never changes between copies and an erasure code by itself: one that has a
- * code notes it as its {@link DefaultPolicy}.
+ * Chooses the protection scheme of a single-node deployment for buckets without a policy. A configured scheme takes precedence. Otherwise the number of
+ * directories decides, but an existing store never switches between replication and erasure coding by itself: an erasure code is recorded as its
+ * {@link DefaultPolicy}.
  */
 final class StoreProtection {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);

@@ -29,8 +29,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Founds the metadata of a store of one process anew, from a backup, over the disks that survived. They go into one directory; the next start gives
- * the others their copies. Until everything has been read and checked nothing counts, and a restore that fails leaves the directories as they were.
+ * Restores the metadata of a single-node deployment from a backup, over the surviving disks. They are written to one directory, and the next start
+ * copies them to the others. Nothing takes effect until everything is read and checked, so a failed restore leaves the directories unchanged.
  */
 public final class StoreRestore {
     private final List<StoreDirectory> directories = new ArrayList<>();
@@ -42,11 +42,6 @@ public final class StoreRestore {
             directories.add(StoreDirectory.at(path));
         }
         this.backup = backup;
-    }
-
-    /** Whether a backup is of a store of one process. */
-    public static boolean fits(RestoreSource backup) {
-        return backup.belongings().containsKey(StoreDirectory.STORE);
     }
 
     /** @throws DamagedException if a file beside the metadata is damaged, even one that a restore can do without */

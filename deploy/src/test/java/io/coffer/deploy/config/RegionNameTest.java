@@ -10,7 +10,7 @@ class RegionNameTest {
     @ParameterizedTest
     @ValueSource(strings = {"us-east-1", "garage", "Zurich-1", "7"})
     void namesAreTaken(String name) {
-        assertThat(RegionName.isOne(name)).isTrue();
+        assertThat(RegionName.isValid(name)).isTrue();
     }
 
     @ParameterizedTest

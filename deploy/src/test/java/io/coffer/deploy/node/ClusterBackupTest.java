@@ -140,7 +140,7 @@ final class ClusterBackupTest {
         assertThat(restore("restored")).startsWith("0 ");
 
         CountDownLatch ended = new CountDownLatch(1);
-        cluster.onDismissal(ended::countDown);
+        cluster.onRemoval(ended::countDown);
         RoleProcess former = cluster.startMetaserver();
         cluster.startDataserver("later", cluster.token("dataserver"));
         cluster.startGateway("");

@@ -127,7 +127,7 @@ final class ComingBackTest {
                 AdminClient admin = cluster.admin()) {
             AtomicInteger dismissed = new AtomicInteger();
             cluster.stop();
-            cluster.onDismissal(dismissed::incrementAndGet);
+            cluster.onRemoval(dismissed::incrementAndGet);
             cluster.startMetaserver();
             cluster.startDataserver("");
             cluster.startGateway("");

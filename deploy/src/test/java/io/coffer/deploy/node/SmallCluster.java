@@ -63,7 +63,7 @@ final class SmallCluster implements AutoCloseable {
     private final HostPort gatewayAdmin = free();
     private boolean readFiles;
     private Map<String, String> environment = ENVIRONMENT;
-    private Runnable dismissal = () -> {};
+    private Runnable removal = () -> {};
     private WallClock clock = WallClock.SYSTEM;
     private URI s3 = URI.create("http://nowhere");
 
@@ -94,7 +94,7 @@ final class SmallCluster implements AutoCloseable {
     }
 
     RoleProcess startMetaserver() throws Exception {
-        return keep(MetaserverProcess.start(metaserver(), surroundings()));
+        return keep(MetaserverProcess.start(metaserver(), processEnvironment()));
     }
 
     /** A further metaserver, which has the same ports at each start. */
@@ -146,7 +146,7 @@ final class SmallCluster implements AutoCloseable {
                         first.audit(),
                         first.outbound(),
                         first.switches()),
-                surroundings());
+                processEnvironment());
         return keep(started);
     }
 
@@ -162,29 +162,30 @@ final class SmallCluster implements AutoCloseable {
     /** @param token empty for none */
     RoleProcess startDataserver(String token) throws Exception {
         return keep(DataserverProcess.start(
-                dataserver(node("data", token), "disk", chunks, dataserverAdmin), surroundings()));
+                dataserver(node("data", token), "disk", chunks, dataserverAdmin), processEnvironment()));
     }
 
     /** A further dataserver, which has the same ports at each start. */
     RoleProcess startDataserver(String name, String token) throws Exception {
         return keep(DataserverProcess.start(
-                dataserver(node(name, token), name + "-disk", port(name), port(name + " admin")), surroundings()));
+                dataserver(node(name, token), name + "-disk", port(name), port(name + " admin")),
+                processEnvironment()));
     }
 
     /** @param token empty for none */
     void startGateway(String token) throws Exception {
-        GatewayProcess gateway = GatewayProcess.start(gateway(token), surroundings());
+        GatewayProcess gateway = GatewayProcess.start(gateway(token), processEnvironment());
         processes.push(gateway);
         s3 = gateway.s3();
     }
 
-    private ProcessEnvironment surroundings() {
-        return new ProcessEnvironment(environment, clock, new RemovedNodeExit(dismissal));
+    private ProcessEnvironment processEnvironment() {
+        return new ProcessEnvironment(environment, clock, new RemovedNodeExit(removal));
     }
 
     /** What ends the processes that start from now on, when they are told that they are no nodes any more. */
-    void onDismissal(Runnable end) {
-        dismissal = end;
+    void onRemoval(Runnable end) {
+        removal = end;
     }
 
     /** Gateways that start from now on read the dataserver's files; the others ask it for bytes. */

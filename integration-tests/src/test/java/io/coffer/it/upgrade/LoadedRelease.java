@@ -73,8 +73,8 @@ final class LoadedRelease implements JoinedCluster.Launcher {
     private AutoCloseable open(String role, Path config, Map<String, String> environment)
             throws ReflectiveOperationException {
         Thread.currentThread().setContextClassLoader(classes);
-        String name = NODE + role.substring(0, 1).toUpperCase(Locale.ROOT) + role.substring(1);
-        Class<?> settings = classes.loadClass(name + "Config");
+        String name = role.substring(0, 1).toUpperCase(Locale.ROOT) + role.substring(1);
+        Class<?> settings = load(OURS + "deploy.config." + name + "Config", NODE + name + "Config");
         Class<?> source = classes.loadClass(OURS + "common.config.ConfigSource");
         Object read = source.getMethod("ofFile", String.class, Map.class, Set.class)
                 .invoke(
@@ -86,15 +86,24 @@ final class LoadedRelease implements JoinedCluster.Launcher {
                 .getMethod("load", Class.class, source)
                 .invoke(null, settings, read);
         Class<?> clock = classes.loadClass(OURS + "common.time.WallClock");
-        Class<?> dismissal = classes.loadClass(NODE + "Dismissal");
-        Class<?> surroundings = classes.loadClass(NODE + "Surroundings");
-        Object told = accessible(dismissal.getDeclaredConstructor(Runnable.class))
+        Class<?> removal = load(NODE + "RemovedNodeExit", NODE + "Dismissal");
+        Class<?> inputs = load(NODE + "ProcessEnvironment", NODE + "Surroundings");
+        Object told = accessible(removal.getDeclaredConstructor(Runnable.class))
                 .newInstance((Runnable) () -> System.out.println(role + " of " + config + " is no node any more"));
-        Object around = accessible(surroundings.getDeclaredConstructor(Map.class, clock, dismissal))
+        Object around = accessible(inputs.getDeclaredConstructor(Map.class, clock, removal))
                 .newInstance(environment, clock.getField("SYSTEM").get(null), told);
-        Method start = classes.loadClass(name + "Process").getDeclaredMethod("start", settings, surroundings);
+        Method start = classes.loadClass(NODE + name + "Process").getDeclaredMethod("start", settings, inputs);
         start.setAccessible(true);
         return (AutoCloseable) start.invoke(null, known, around);
+    }
+
+    /** Loads a class that earlier releases have under another name. */
+    private Class<?> load(String name, String formerName) throws ClassNotFoundException {
+        try {
+            return classes.loadClass(name);
+        } catch (ClassNotFoundException e) {
+            return classes.loadClass(formerName);
+        }
     }
 
     private static Constructor<?> accessible(Constructor<?> constructor) {

@@ -11,14 +11,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The region that a gateway gives to buckets: one that is no name is refused as long as no bucket of the cluster can have it. */
-final class FirstRegion {
+/** Refuses an invalid region name at the start of a gateway, unless the cluster has buckets that may already use it. */
+final class RegionCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    private FirstRegion() {}
+    private RegionCheck() {}
 
     static void check(String region, MetadataClient metadata) throws StartException, InterruptedException {
-        if (!RegionName.isOne(region) && !StartupRetry.until("no metaserver answers", () -> hasBuckets(metadata))) {
+        if (!RegionName.isValid(region) && !StartupRetry.until("no metaserver answers", () -> hasBuckets(metadata))) {
             RegionName.require(region);
         }
     }

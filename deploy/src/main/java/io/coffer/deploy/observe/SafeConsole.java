@@ -1,4 +1,4 @@
-package io.coffer.deploy;
+package io.coffer.deploy.observe;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;

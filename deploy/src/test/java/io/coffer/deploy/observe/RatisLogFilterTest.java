@@ -1,4 +1,4 @@
-package io.coffer.deploy;
+package io.coffer.deploy.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** With the product's configuration of the log. */
-class StartingGroupsTest {
+class RatisLogFilterTest {
     private final LoggerContext context = new LoggerContext();
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
@@ -22,7 +22,7 @@ class StartingGroupsTest {
     void configure() throws Exception {
         JoranConfigurator configurator = new JoranConfigurator();
         configurator.setContext(context);
-        configurator.doConfigure(StartingGroupsTest.class.getResource("/logback.xml"));
+        configurator.doConfigure(RatisLogFilterTest.class.getResource("/logback.xml"));
         log.setContext(context);
         log.start();
         context.getLogger(Logger.ROOT_LOGGER_NAME).detachAndStopAllAppenders();

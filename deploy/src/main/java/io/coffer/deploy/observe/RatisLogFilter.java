@@ -1,4 +1,4 @@
-package io.coffer.deploy;
+package io.coffer.deploy.observe;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -10,11 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 
 /**
- * Keeps out of the log what Ratis says and nobody can act on. Each start of a metaserver brings errors with whole stacks, many times a second: leaders
- * send entries to its groups before it has opened them, and just send them again. And each time that a busy machine lets a thread wait, there is a
- * warning of a long sleep; when a group loses its leader for that, it says so itself.
+ * Filters out Ratis messages that need no action. While a metaserver starts, leaders send entries to groups that it has not opened yet and simply retry,
+ * but Ratis logs a stack trace each time. It also warns of every long pause on a busy machine, although a group logs the loss of its leader itself.
  */
-public final class StartingGroups extends TurboFilter {
+public final class RatisLogFilter extends TurboFilter {
     private static final String RATIS = "org.apache.ratis.";
     private static final String LONG_SLEEP = "Unexpected long sleep";
 

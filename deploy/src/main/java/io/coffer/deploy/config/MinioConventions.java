@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How containers and scripts that were made for MinIO write what {@code coffer server} needs. */
-public final class MadeForMinio {
-    private static final Logger LOG = LoggerFactory.getLogger(MadeForMinio.class);
+/** Translates the variables and arguments of containers and scripts that were written for MinIO into the settings of {@code coffer server}. */
+public final class MinioConventions {
+    private static final Logger LOG = LoggerFactory.getLogger(MinioConventions.class);
     private static final String ORIGINS = "MINIO_API_CORS_ALLOW_ORIGIN";
     private static final String ALL_INTERFACES = "0.0.0.0";
     private static final String OWN_ADDRESS = "COFFER_S3_ADDRESS";
@@ -20,7 +20,7 @@ public final class MadeForMinio {
     /** {@code /data{1...4}}: MinIO counts these itself, as no shell does. */
     private static final Pattern RANGE = Pattern.compile("(.*?)\\{([0-9]{1,4})\\.\\.\\.([0-9]{1,4})\\}(.*)");
 
-    private MadeForMinio() {}
+    private MinioConventions() {}
 
     /**
      * Whether the root account's key pair is given as to MinIO, and the environment doesn't say where S3 is to be served. A store that has a pair

@@ -19,11 +19,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The key pair of the root account, as an operator gave it to a process. */
-final class RootKey {
+/** Stores the key pair of the root account that an operator has given to a process. */
+final class RootAccountKey {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    private RootKey() {}
+    private RootAccountKey() {}
 
     /** Makes the pair in the environment the root account's own; without one, those that there are stay. */
     static void ensure(Gateway gateway, MetadataClient metadata, Map<String, String> environment)

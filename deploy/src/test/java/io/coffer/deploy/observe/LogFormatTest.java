@@ -1,4 +1,4 @@
-package io.coffer.deploy;
+package io.coffer.deploy.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

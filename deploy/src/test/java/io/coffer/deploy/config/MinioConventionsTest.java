@@ -16,28 +16,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-final class MadeForMinioTest {
+final class MinioConventionsTest {
     @Test
     void aPortAloneIsOnAllInterfaces() {
-        assertThat(MadeForMinio.address(":9001")).isEqualTo(new HostPort("0.0.0.0", 9001));
-        assertThat(MadeForMinio.address("[::1]:9001")).isEqualTo(new HostPort("::1", 9001));
+        assertThat(MinioConventions.address(":9001")).isEqualTo(new HostPort("0.0.0.0", 9001));
+        assertThat(MinioConventions.address("[::1]:9001")).isEqualTo(new HostPort("::1", 9001));
     }
 
     @Test
     void rangesOfDirectoriesAreCounted() {
-        assertThat(MadeForMinio.directories(List.of("/data{1...3}", "/more")))
+        assertThat(MinioConventions.directories(List.of("/data{1...3}", "/more")))
                 .containsExactly("/data1", "/data2", "/data3", "/more");
-        assertThat(MadeForMinio.directories(List.of("/d{09...10}/{1...2}")))
+        assertThat(MinioConventions.directories(List.of("/d{09...10}/{1...2}")))
                 .containsExactly("/d09/1", "/d09/2", "/d10/1", "/d10/2");
-        assertThat(MadeForMinio.directories(List.of("/data{1..3}"))).containsExactly("/data{1..3}");
+        assertThat(MinioConventions.directories(List.of("/data{1..3}"))).containsExactly("/data{1..3}");
     }
 
     @Test
     void s3IsServedEverywhereOnlyWhereMinioWasMeantAndNoAddressIsGiven() {
         Map<String, String> minio = Map.of("MINIO_ROOT_USER", "admin", "MINIO_ROOT_PASSWORD", "long enough");
-        assertThat(MadeForMinio.isIn(minio, List.of())).isTrue();
-        assertThat(MadeForMinio.isIn(Map.of(), List.of())).isFalse();
-        assertThat(MadeForMinio.isIn(
+        assertThat(MinioConventions.isIn(minio, List.of())).isTrue();
+        assertThat(MinioConventions.isIn(Map.of(), List.of())).isFalse();
+        assertThat(MinioConventions.isIn(
                         Map.of(
                                 "MINIO_ROOT_USER",
                                 "a",
@@ -47,7 +47,7 @@ final class MadeForMinioTest {
                                 "127.0.0.1:9000"),
                         List.of()))
                 .isFalse();
-        assertThat(MadeForMinio.isIn(Map.of("MINIO_ROOT_USER", "a", "COFFER_ROOT_ACCESS_KEY", "b"), List.of()))
+        assertThat(MinioConventions.isIn(Map.of("MINIO_ROOT_USER", "a", "COFFER_ROOT_ACCESS_KEY", "b"), List.of()))
                 .isFalse();
     }
 
@@ -61,7 +61,7 @@ final class MadeForMinioTest {
         RootCredentials given = RootCredentials.given(files).orElseThrow();
         assertThat(given.accessKey()).isEqualTo("admin");
         assertThat(given.secretKey()).isEqualTo("long enough");
-        assertThat(MadeForMinio.isIn(files, List.of())).isTrue();
+        assertThat(MinioConventions.isIn(files, List.of())).isTrue();
 
         Map<String, String> own = Map.of(
                 "COFFER_ROOT_ACCESS_KEY",
@@ -82,7 +82,7 @@ final class MadeForMinioTest {
         Map<String, String> image =
                 Map.of("MINIO_ROOT_USER_FILE", "access_key", "MINIO_ROOT_PASSWORD_FILE", "secret_key");
         assertThat(RootCredentials.given(image)).isEmpty();
-        assertThat(MadeForMinio.isIn(image, List.of())).isFalse();
+        assertThat(MinioConventions.isIn(image, List.of())).isFalse();
         assertThatThrownBy(() -> RootCredentials.given(Map.of("COFFER_ROOT_ACCESS_KEY_FILE", "access_key")))
                 .hasMessageContaining("COFFER_ROOT_ACCESS_KEY_FILE");
     }
@@ -95,7 +95,7 @@ final class MadeForMinioTest {
         Map<String, String> minio = Map.of("MINIO_ROOT_USER", "minioadmin", "MINIO_ROOT_PASSWORD", "minioadmin");
         assertThat(RootCredentials.find(minio, keys, new SecureRandom()).accessKey())
                 .isEqualTo(kept.accessKey());
-        assertThat(MadeForMinio.isIn(minio, List.of(temp.toString()))).isFalse();
+        assertThat(MinioConventions.isIn(minio, List.of(temp.toString()))).isFalse();
         assertThat(RootCredentials.own(minio)).isEmpty();
     }
 
@@ -103,9 +103,9 @@ final class MadeForMinioTest {
     void theOriginsOfMinioCountUnlessCoffersAreSet() {
         String minio = "MINIO_API_CORS_ALLOW_ORIGIN";
         String own = "COFFER_S3_CORS_ORIGINS";
-        assertThat(MadeForMinio.translated(Map.of())).isEmpty();
-        assertThat(MadeForMinio.translated(Map.of(minio, "*"))).containsEntry(own, "*");
-        assertThat(MadeForMinio.translated(Map.of(minio, "*", own, ""))).containsEntry(own, "");
+        assertThat(MinioConventions.translated(Map.of())).isEmpty();
+        assertThat(MinioConventions.translated(Map.of(minio, "*"))).containsEntry(own, "*");
+        assertThat(MinioConventions.translated(Map.of(minio, "*", own, ""))).containsEntry(own, "");
     }
 
     @Test
