@@ -263,7 +263,6 @@ final class RepairEngineTest {
         RepairEngine engine = engine();
         engine.steps().getFirst().step(); // lists
         otherIsAway = true;
-
         runOneAttempt(engine);
         assertThat(caughtUp()).isEmpty();
 
@@ -308,7 +307,6 @@ final class RepairEngineTest {
                             Volume.State.OPEN,
                             List.of(mine().behindSince(5), new Member(THERE, there.id()), missed, away)));
             RepairEngine engine = engine();
-
             runOneAttempt(engine);
             assertThat(caughtUp()).isEmpty();
 
@@ -477,9 +475,8 @@ final class RepairEngineTest {
         here.disk.reportDamaged();
         here.missing.forEach(queue::missing);
         RepairEngine engine = engine();
-        runUntil(
-                engine,
-                () -> engine.done().repaired.sum() == 1 && engine.done().failed.sum() == 1);
+        RepairTally done = engine.done();
+        runUntil(engine, () -> done.repaired.sum() == 1 && done.failed.sum() == 1);
         assertThat(here.store.has(chunk(here, 1, 1))).isTrue();
         assertThat(engine.waitingChunks()).isPositive();
         here.store.delete(chunk(here, 1, 2));
