@@ -3,9 +3,9 @@ package io.coffer.gateway.api.s3;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.api.s3.operation.DeleteConditions;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
+import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.error.RequestException;
@@ -106,7 +106,7 @@ final class S3Audit {
         private boolean cut;
 
         private Change(Operation operation, Request asked) {
-            this.maxBytes = operation.spec().name().equals("DeleteObjects") ? MAX_KEYS_BYTES : Limits.MAX_LIST_BYTES;
+            this.maxBytes = operation.spec().name().equals("DeleteObjects") ? MAX_KEYS_BYTES : S3Limits.MAX_LIST_BYTES;
             this.operation = operation;
             this.asked = asked;
         }

@@ -45,9 +45,9 @@ public final class ListParameters {
         return true;
     }
 
-    /** How many entries a page may have: what was asked for, at most {@link Limits#MAX_PAGE}. */
+    /** How many entries a page may have: what was asked for, at most {@link S3Limits#MAX_PAGE}. */
     public static int limit(Request request, String name) throws RequestException {
-        return Math.min(number(name, request.query().first(name), Limits.MAX_PAGE), Limits.MAX_PAGE);
+        return Math.min(number(name, request.query().first(name), S3Limits.MAX_PAGE), S3Limits.MAX_PAGE);
     }
 
     /**

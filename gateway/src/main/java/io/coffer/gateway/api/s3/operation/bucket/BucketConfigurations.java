@@ -5,11 +5,11 @@ import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
@@ -85,7 +85,7 @@ public final class BucketConfigurations {
                         "PutBucketAccelerateConfiguration",
                         "s3:PutAccelerateConfiguration",
                         Documents::readRequired,
-                        Limits.MAX_SETTING_BYTES)
+                        S3Limits.MAX_SETTING_BYTES)
                 .but("can be suspended, not enabled: there are no edge locations");
         removable("cors", new CorsCodec(documents, changes), "DeleteBucketCors", "s3:PutBucketCORS")
                 .get("GetBucketCors", "s3:GetBucketCORS", RequestError.NO_SUCH_CORS_CONFIGURATION)
@@ -104,7 +104,7 @@ public final class BucketConfigurations {
                         "PutBucketEncryption",
                         "s3:PutEncryptionConfiguration",
                         Documents::readRequired,
-                        Limits.MAX_SETTING_BYTES)
+                        S3Limits.MAX_SETTING_BYTES)
                 .but("no dual-layer encryption (aws:kms:dsse)");
         removable(
                         "lifecycle",
@@ -123,7 +123,7 @@ public final class BucketConfigurations {
                 .but("no transitions: there is one storage class");
         entry("logging", new LoggingCodec(parts.logs()))
                 .get("GetBucketLogging", "s3:GetBucketLogging", null)
-                .put("PutBucketLogging", "s3:PutBucketLogging", Documents::readRequired, Limits.MAX_LIST_BYTES);
+                .put("PutBucketLogging", "s3:PutBucketLogging", Documents::readRequired, S3Limits.MAX_LIST_BYTES);
         entry("object-lock", new ObjectLockCodec(changes))
                 .get(
                         "GetObjectLockConfiguration",
@@ -133,7 +133,7 @@ public final class BucketConfigurations {
                         "PutObjectLockConfiguration",
                         "s3:PutBucketObjectLockConfiguration",
                         Documents::readPromised,
-                        Limits.MAX_SETTING_BYTES);
+                        S3Limits.MAX_SETTING_BYTES);
         removable(
                         "ownershipControls",
                         new OwnershipCodec(parts.lists(), changes),
@@ -147,7 +147,7 @@ public final class BucketConfigurations {
                         "PutBucketOwnershipControls",
                         "s3:PutBucketOwnershipControls",
                         Documents::readRequired,
-                        Limits.MAX_SETTING_BYTES);
+                        S3Limits.MAX_SETTING_BYTES);
         removable(
                         "publicAccessBlock",
                         new PublicAccessCodec(changes),
@@ -158,14 +158,14 @@ public final class BucketConfigurations {
                         "PutPublicAccessBlock",
                         "s3:PutBucketPublicAccessBlock",
                         Documents::readRequired,
-                        Limits.MAX_SETTING_BYTES);
+                        S3Limits.MAX_SETTING_BYTES);
         entry("requestPayment", new RequestPaymentCodec())
                 .get("GetBucketRequestPayment", "s3:GetBucketRequestPayment", null)
                 .put(
                         "PutBucketRequestPayment",
                         "s3:PutBucketRequestPayment",
                         Documents::readRequired,
-                        Limits.MAX_SETTING_BYTES)
+                        S3Limits.MAX_SETTING_BYTES)
                 .but("the payer is the bucket's owner: requests aren't billed");
         removable("tagging", new TaggingCodec(documents, changes), "DeleteBucketTagging", "s3:PutBucketTagging")
                 .get("GetBucketTagging", "s3:GetBucketTagging", RequestError.NO_SUCH_TAG_SET)
@@ -173,7 +173,7 @@ public final class BucketConfigurations {
                         "PutBucketTagging",
                         "s3:PutBucketTagging",
                         Documents::readPromised,
-                        Limits.MAX_LIST_BYTES,
+                        S3Limits.MAX_LIST_BYTES,
                         NO_CONTENT);
         removable("website", new WebsiteCodec(documents, changes), "DeleteBucketWebsite", "s3:DeleteBucketWebsite")
                 .get("GetBucketWebsite", "s3:GetBucketWebsite", RequestError.NO_SUCH_WEBSITE_CONFIGURATION)

@@ -15,11 +15,11 @@ import io.coffer.gateway.access.request.PublicBlocks;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.settings.NewBuckets;
 import io.coffer.gateway.api.s3.operation.Buckets;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.acl.AclMode;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -53,7 +53,7 @@ public final class CreateBucket implements Operation {
             "CreateBucket",
             Route.of("PUT", Route.Kind.BUCKET),
             Set.of("s3:CreateBucket"),
-            BodyPolicy.document(Limits.MAX_LIST_BYTES),
+            BodyPolicy.document(S3Limits.MAX_LIST_BYTES),
             true);
     private static final String PUT_ACL = "s3:PutBucketAcl";
 

@@ -6,11 +6,11 @@ import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.response.S3Response;
@@ -25,7 +25,7 @@ public final class PutBucketAcl implements Operation {
             "PutBucketAcl",
             Route.of("PUT", Route.Kind.BUCKET, "acl"),
             Set.of("s3:PutBucketAcl"),
-            BodyPolicy.document(Limits.MAX_LIST_BYTES));
+            BodyPolicy.document(S3Limits.MAX_LIST_BYTES));
 
     private final Buckets buckets;
     private final BucketService changes;

@@ -4,11 +4,11 @@ import io.coffer.common.metadata.bucket.BucketSetting;
 import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
@@ -24,7 +24,7 @@ public final class PutBucketVersioning implements Operation {
             "PutBucketVersioning",
             Route.of("PUT", Route.Kind.BUCKET, "versioning"),
             Set.of("s3:PutBucketVersioning"),
-            BodyPolicy.document(Limits.MAX_SETTING_BYTES));
+            BodyPolicy.document(S3Limits.MAX_SETTING_BYTES));
 
     private final Buckets buckets;
     private final BucketService changes;

@@ -6,11 +6,11 @@ import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.TagSet;
@@ -55,7 +55,7 @@ public final class ResourceTags {
     public List<Operation> operations() {
         return List.of(
                 operation("ListTagsForResource", "GET", BodyPolicy.NONE, (bucket, _) -> list(bucket)),
-                operation("TagResource", "POST", BodyPolicy.document(Limits.MAX_LIST_BYTES), this::tag),
+                operation("TagResource", "POST", BodyPolicy.document(S3Limits.MAX_LIST_BYTES), this::tag),
                 operation("UntagResource", "DELETE", BodyPolicy.NONE, this::untag));
     }
 

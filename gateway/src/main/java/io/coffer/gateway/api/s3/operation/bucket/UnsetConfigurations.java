@@ -2,10 +2,10 @@ package io.coffer.gateway.api.s3.operation.bucket;
 
 import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.api.s3.operation.Buckets;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.api.s3.operation.bucket.BucketConfigurations.Row;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -120,7 +120,7 @@ final class UnsetConfigurations {
                 name,
                 Route.of("PUT", Route.Kind.BUCKET, subresource),
                 action,
-                BodyPolicy.document(Limits.MAX_LIST_BYTES),
+                BodyPolicy.document(S3Limits.MAX_LIST_BYTES),
                 (_, request) -> {
                     if (!EmptyDocument.is(Documents.readRequired(request), root)) {
                         throw new RequestException(

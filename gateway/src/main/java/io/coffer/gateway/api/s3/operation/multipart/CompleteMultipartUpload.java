@@ -14,11 +14,11 @@ import io.coffer.gateway.access.request.UploadIds;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.ChecksumRequest;
 import io.coffer.gateway.api.s3.operation.ExpiryHeaders;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.api.s3.operation.XmlStyles;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -42,7 +42,7 @@ public final class CompleteMultipartUpload implements Operation {
             "CompleteMultipartUpload",
             Route.of("POST", Route.Kind.OBJECT).withQuery(UploadIds.PARAMETER, ""),
             Set.of("s3:PutObject"),
-            BodyPolicy.document(Limits.MAX_LONG_DOCUMENT_BYTES));
+            BodyPolicy.document(S3Limits.MAX_LONG_DOCUMENT_BYTES));
 
     private static final String OBJECT_SIZE = "x-amz-mp-object-size";
     private static final long NO_SIZE = -1;

@@ -13,12 +13,12 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.ExpiryHeaders;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.NewObjects;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.EntityTags;
@@ -41,7 +41,7 @@ public final class ComposeObject implements Operation {
             "ComposeObject",
             Route.of("PUT", Route.Kind.OBJECT, "compose"),
             Set.of("s3:PutObject"),
-            BodyPolicy.document(Limits.MAX_LONG_DOCUMENT_BYTES));
+            BodyPolicy.document(S3Limits.MAX_LONG_DOCUMENT_BYTES));
 
     private static final Set<String> READ = Set.of("s3:GetObject");
     private static final Set<String> READ_VERSION = Set.of("s3:GetObjectVersion");

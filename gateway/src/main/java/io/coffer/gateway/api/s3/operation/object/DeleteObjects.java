@@ -12,11 +12,11 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.DeleteConditions;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.Keys;
@@ -49,7 +49,7 @@ public final class DeleteObjects implements Operation {
             "DeleteObjects",
             Route.of("POST", Route.Kind.BUCKET, "delete"),
             DELETE,
-            BodyPolicy.document(Limits.MAX_LONG_DOCUMENT_BYTES),
+            BodyPolicy.document(S3Limits.MAX_LONG_DOCUMENT_BYTES),
             true);
 
     private final ObjectService objects;

@@ -8,12 +8,12 @@ import io.coffer.common.metadata.upload.PartsPage;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.ListParameters;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.api.s3.operation.XmlStyles;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -82,8 +82,8 @@ public final class GetObjectAttributes implements Operation {
         EncryptionHeaders.refuseMethod(headers);
         Set<Attribute> wanted = wanted(headers);
         VersionSelector asked = VersionIds.of(request.query().first(VersionIds.PARAMETER));
-        int maxParts =
-                Math.min(ListParameters.number(MAX_PARTS, headers.first(MAX_PARTS), Limits.MAX_PAGE), Limits.MAX_PAGE);
+        int maxParts = Math.min(
+                ListParameters.number(MAX_PARTS, headers.first(MAX_PARTS), S3Limits.MAX_PAGE), S3Limits.MAX_PAGE);
         int marker = ListParameters.number(PART_MARKER, headers.first(PART_MARKER), 0);
         Bucket bucket = buckets.of(request);
         ObjectVersion version = objects.head(bucket, key, asked, new PermittedVersion(request));

@@ -8,11 +8,11 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.gateway.access.grants.AccessLists;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.acl.AclMode;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
@@ -27,7 +27,7 @@ public final class PutObjectAcl implements Operation {
             "PutObjectAcl",
             Route.of("PUT", Route.Kind.OBJECT, "acl"),
             Set.of("s3:PutObjectAcl"),
-            BodyPolicy.document(Limits.MAX_LIST_BYTES));
+            BodyPolicy.document(S3Limits.MAX_LIST_BYTES));
 
     private final ObjectService objects;
     private final Buckets buckets;

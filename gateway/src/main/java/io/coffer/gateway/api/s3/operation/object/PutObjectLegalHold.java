@@ -5,11 +5,11 @@ import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.RetentionXml;
@@ -23,7 +23,7 @@ public final class PutObjectLegalHold implements Operation {
             "PutObjectLegalHold",
             Route.of("PUT", Route.Kind.OBJECT, "legal-hold"),
             Set.of("s3:PutObjectLegalHold"),
-            BodyPolicy.document(Limits.MAX_SETTING_BYTES),
+            BodyPolicy.document(S3Limits.MAX_SETTING_BYTES),
             true);
 
     private final BodyChanges changes;

@@ -6,11 +6,11 @@ import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
 import io.coffer.gateway.api.s3.operation.DeleteConditions;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.RetentionXml;
@@ -24,7 +24,7 @@ public final class PutObjectRetention implements Operation {
             "PutObjectRetention",
             Route.of("PUT", Route.Kind.OBJECT, "retention"),
             Set.of("s3:PutObjectRetention"),
-            BodyPolicy.document(Limits.MAX_SETTING_BYTES),
+            BodyPolicy.document(S3Limits.MAX_SETTING_BYTES),
             true);
 
     private final BodyChanges changes;

@@ -6,11 +6,11 @@ import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.Documents;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.api.s3.operation.Buckets;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.TagSet;
 import io.coffer.gateway.core.response.S3Response;
@@ -25,7 +25,7 @@ public final class PutObjectTagging implements Operation {
             "PutObjectTagging",
             Route.of("PUT", Route.Kind.OBJECT, "tagging"),
             Set.of("s3:PutObjectTagging"),
-            BodyPolicy.document(Limits.MAX_SETTING_BYTES),
+            BodyPolicy.document(S3Limits.MAX_SETTING_BYTES),
             true);
 
     private final BodyChanges changes;

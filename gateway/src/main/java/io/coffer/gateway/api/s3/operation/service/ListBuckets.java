@@ -10,12 +10,12 @@ import io.coffer.gateway.access.request.Permit;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.api.s3.operation.ContinuationToken;
-import io.coffer.gateway.api.s3.operation.Limits;
 import io.coffer.gateway.api.s3.operation.ListParameters;
 import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
+import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
@@ -83,7 +83,8 @@ public final class ListBuckets implements Operation {
         List<Bucket> shown = new ArrayList<>();
         String after = query.after();
         while (true) {
-            BucketsReply reply = buckets.list(query.owner(), query.prefix(), after, query.region(), Limits.MAX_BUCKETS);
+            BucketsReply reply =
+                    buckets.list(query.owner(), query.prefix(), after, query.region(), S3Limits.MAX_BUCKETS);
             for (Bucket bucket : reply.buckets()) {
                 if (may(request, "s3:ListBucket", bucket) || may(request, "s3:GetBucketLocation", bucket)) {
                     if (shown.size() == query.limit()) {
@@ -111,18 +112,18 @@ public final class ListBuckets implements Operation {
 
     private static int limit(@Nullable String text) throws RequestException {
         if (text == null || text.isEmpty()) {
-            return Limits.MAX_BUCKETS;
+            return S3Limits.MAX_BUCKETS;
         }
         try {
             int limit = Integer.parseInt(text);
-            if (limit >= 1 && limit <= Limits.MAX_BUCKETS) {
+            if (limit >= 1 && limit <= S3Limits.MAX_BUCKETS) {
                 return limit;
             }
         } catch (NumberFormatException e) {
             // refused below
         }
         throw RequestException.invalidArgument(
-                "Argument max-buckets must be an integer between 1 and " + Limits.MAX_BUCKETS + ".",
+                "Argument max-buckets must be an integer between 1 and " + S3Limits.MAX_BUCKETS + ".",
                 "max-buckets",
                 text);
     }

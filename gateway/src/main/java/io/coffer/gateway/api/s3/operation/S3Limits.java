@@ -1,7 +1,7 @@
 package io.coffer.gateway.api.s3.operation;
 
 /** Bounds of the S3 API. */
-public final class Limits {
+public final class S3Limits {
     /** A document that names many objects or parts, in bytes: 10,000 parts with checksums take 3 MB, 1,000 deletes of long keys 6 MB. */
     public static final int MAX_LONG_DOCUMENT_BYTES = 8 << 20;
 
@@ -17,5 +17,5 @@ public final class Limits {
     /** Entries of a page of ListBuckets. */
     public static final int MAX_BUCKETS = 10_000;
 
-    private Limits() {}
+    private S3Limits() {}
 }
