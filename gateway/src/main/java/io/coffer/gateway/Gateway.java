@@ -6,6 +6,8 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
@@ -40,6 +42,7 @@ import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -175,7 +178,7 @@ public final class Gateway implements Measured {
         return access.hosts.names();
     }
 
-    /** Returns the custom domains of sites. They are served once this is started. */
+    /** Returns the custom domains of sites. They are served after {@link #startJobs}. */
     public DomainWatch domains() {
         return features.domains.watch();
     }
@@ -212,42 +215,36 @@ public final class Gateway implements Measured {
         return features.backups;
     }
 
-    /** Wraps data keys anew where that is asked for. Where no root key is given nothing could be unwrapped, and others do it. */
-    public AutoCloseable startRewraps(NodeId self) {
-        return store.keys.isOffered() ? features.rewraps.start(self) : () -> {};
-    }
-
     /**
-     * Records and delivers access logs from now on. Start it before the first request, and close it after the last.
+     * Starts all background jobs of a gateway. Call it before the first request, and close the result after the last.
      *
-     * @param home where lines wait that the cluster does not take
+     * @param home the directory for access log lines that cannot be delivered yet; closing writes to it last
      */
-    public AutoCloseable startAccessLogs(NodeId self, FileSystem home) {
-        return features.accessLogs.start(home, store.maps, self);
+    public AutoCloseable startJobs(Scheduler scheduler, NodeId self, FileSystem home) {
+        GatewayShare.Source share = () -> GatewayShare.of(store.maps.get(), self);
+        List<Job> jobs = new ArrayList<>(access.identities.jobs());
+        jobs.add(features.domains.watch().loadAndFollow());
+        jobs.add(store.rootKeys.job());
+        jobs.add(new PurgeOrders(store.metadata).job(features.cache));
+        access.federation.job(share).ifPresent(jobs::add);
+        if (store.keys.isOffered()) { // Without a root key nothing can be unwrapped, so other gateways do the
+            // features.rewraps.
+            jobs.add(features.rewraps.job(self));
+        }
+        AutoCloseable logs = features.accessLogs.start(scheduler, home, share);
+        Scheduler.Running coding = StandInRounds.start(scheduler, share, store.metadata, store.maps, store.coder);
+        Scheduler.Running others = scheduler.start(jobs);
+        return () -> {
+            try (logs) {
+                coding.close();
+                others.close();
+                features.cache.close();
+            }
+        };
     }
 
     public AccessLogs accessLogs() {
         return features.accessLogs;
-    }
-
-    /** Codes this gateway's share of the extents that were kept as copies, from now on. */
-    public AutoCloseable startCoding(NodeId self) {
-        return StandInRounds.start(self, store.metadata, store.maps, store.coder);
-    }
-
-    /** Compares this gateway's share of the users with the directory that they came from, from now on. */
-    public AutoCloseable watchDirectory(NodeId self) {
-        return access.federation.start(() -> GatewayShare.of(store.maps.get(), self));
-    }
-
-    /** Empties the cache of delivery hosts and websites where that is ordered, from now on. Closing the result frees the cache. */
-    public AutoCloseable followPurges() {
-        return new PurgeOrders(store.metadata).follow(features.cache);
-    }
-
-    /** Looks from now on whether the root keys can be used, and keeps them usable. */
-    public AutoCloseable watchRootKeys() {
-        return store.rootKeys.start();
     }
 
     /** Whether slow downloads hold buffers or request slots that others need. */

@@ -5,6 +5,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
+import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
@@ -93,6 +94,7 @@ final class ClusterMember implements Closeable {
             Connector connector,
             ClusterClock clock,
             Ticker ticker,
+            Scheduler scheduler,
             RandomGenerator random) {}
 
     /** The configured protection policies. They are read from the system group, so they are not known at the start. */
@@ -168,6 +170,7 @@ final class ClusterMember implements Closeable {
         GroupHost.All hosts = node ->
                 node.id().equals(self.id()) ? here : new RemoteGroupHost(() -> remote.channel(node.id()), node.label());
         opened.push(ClusterBackground.start(
+                parts.scheduler(),
                 client,
                 groups(),
                 hosts,

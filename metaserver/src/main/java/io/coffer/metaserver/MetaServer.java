@@ -6,6 +6,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
@@ -88,6 +89,7 @@ public final class MetaServer implements Closeable, Measured {
     private final LocalMetadataClient local;
     private final RaftNode raft;
     private final LocalImages images;
+    private final Scheduler scheduler;
     private final MetadataScrubber scrubber;
 
     /** Null for a server that has, or may get, other peers. */
@@ -130,8 +132,8 @@ public final class MetaServer implements Closeable, Measured {
         this.opened = opened;
         this.images = new LocalImages(directory, raft, () -> !space.isTight(), ticker);
         opened.push(images);
+        this.scheduler = new Scheduler(ticker, clock);
         this.scrubber = new MetadataScrubber(raft);
-        opened.push(scrubber);
         metrics.include(scrubber);
         metrics.onScrape(now -> members.all().forEach(member -> GroupMetrics.measure(member, now)));
     }
@@ -351,6 +353,7 @@ public final class MetaServer implements Closeable, Measured {
                         connector,
                         clock,
                         ticker,
+                        scheduler,
                         random),
                 builder,
                 more,
@@ -454,7 +457,17 @@ public final class MetaServer implements Closeable, Measured {
         raft.checkpointAll();
     }
 
-    /** Verifies the files of the groups. Nothing is scrubbed before it is started. */
+    /** Runs the jobs of this process. They are reported and obey pauses after {@link #startBackground}. */
+    public Scheduler scheduler() {
+        return scheduler;
+    }
+
+    /** Starts the periodic scrub; it ends with this server. */
+    public synchronized void startScrub(Duration period) {
+        opened.push(scrubber.start(scheduler, period));
+    }
+
+    /** Verifies the files of the groups. */
     public MetadataScrubber scrubber() {
         return scrubber;
     }
@@ -506,8 +519,20 @@ public final class MetaServer implements Closeable, Measured {
             BackupRetention retention) {
         Optional<Heartbeats> heartbeats = Optional.ofNullable(cluster).map(ClusterMember::heartbeats);
         Optional.ofNullable(cluster).ifPresent(member -> member.follow(policies));
+        opened.push(scheduler.connect(client(), config.identity().node()));
         Background started = Background.start(
-                client(), stores, groups(), clock, ticker, random, policies, heartbeats, pace, lifecycle, retention);
+                scheduler,
+                client(),
+                stores,
+                groups(),
+                clock,
+                ticker,
+                random,
+                policies,
+                heartbeats,
+                pace,
+                lifecycle,
+                retention);
         opened.push(started);
         metrics.include(started);
     }
@@ -528,23 +553,10 @@ public final class MetaServer implements Closeable, Measured {
                 .filter(group -> !group.isSystem())
                 .sorted()
                 .toList();
-        return new Groups() {
-            @Override
-            public boolean leads(GroupId group) {
-                GroupMembers.Member member = members.get(group);
-                return member != null && member.group().leads();
-            }
-
-            @Override
-            public List<GroupId> local() {
-                return bucketGroups;
-            }
-
-            @Override
-            public List<GroupId> all() {
-                return bucketGroups;
-            }
-        };
+        return Groups.ofSingleNode(bucketGroups, group -> {
+            GroupMembers.Member member = members.get(group);
+            return member != null && member.group().leads();
+        });
     }
 
     /**

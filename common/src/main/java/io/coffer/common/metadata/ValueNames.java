@@ -22,6 +22,9 @@ public final class ValueNames {
     public static final String BACKUP_JOBS = listed("backup-jobs");
     public static final String BACKUP_NOTES = listed("backup-notes");
     public static final String BACKUP_MARKS = listed("backup-marks");
+    public static final String JOB_PAUSES = listed("job-pauses");
+    public static final String JOB_REPORT = listed("job-report/");
+    public static final String JOB_CURSOR = listed("job-cursor/");
     public static final String PROFILES = listed("profiles");
     public static final String PROFILE = listed("profile/");
     public static final String CLUSTER_SWITCHES = listed("cluster-switches");

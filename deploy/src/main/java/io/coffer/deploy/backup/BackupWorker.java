@@ -9,6 +9,11 @@ import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.backup.job.BackupSchedule;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobException;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Scheduler;
+import io.coffer.common.job.Step;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.WallClock;
@@ -18,15 +23,12 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes the backups that are ordered from this process, one at a time, and those of the schedule when it is this process' turn. It runs in every metaserver
  * and in a store of one process, and looks at the {@link BackupJobs} once a second. Thread-safe.
  */
 public final class BackupWorker implements AutoCloseable, Measured {
-    private static final Logger LOG = LoggerFactory.getLogger(BackupWorker.class);
     private static final Duration LOOKS = Duration.ofSeconds(1);
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
 
@@ -35,8 +37,7 @@ public final class BackupWorker implements AutoCloseable, Measured {
     private final BackupJobs jobs;
     private final Supplier<ClusterMap> map;
     private final WallClock clock;
-    private final Thread thread =
-            Thread.ofPlatform().daemon().name("backup-jobs").unstarted(this::run);
+    private final Scheduler.Running looks;
 
     /** What each backup hands on to the next one; see {@link BackupRun}. */
     private final Map<String, String> digests = new ConcurrentHashMap<>();
@@ -44,9 +45,13 @@ public final class BackupWorker implements AutoCloseable, Measured {
     /** The backup that runs, or whose end the system group hasn't been told yet. */
     private volatile @Nullable BackupRun current;
 
+    /** Of the current backup. Used by the job's thread. */
+    private Job.Amount written = Job.Amount.UNKNOWN;
+
     private volatile BackupHealth health = BackupHealth.NONE;
 
-    private BackupWorker(BackupSource source, BackupJobs jobs, Supplier<ClusterMap> map, WallClock clock) {
+    private BackupWorker(
+            Scheduler scheduler, BackupSource source, BackupJobs jobs, Supplier<ClusterMap> map, WallClock clock) {
         this.source = source;
         this.jobs = jobs;
         this.map = map;
@@ -59,12 +64,14 @@ public final class BackupWorker implements AutoCloseable, Measured {
                 "coffer.backup.overdue",
                 "1 if the newest backup of the metadata is too old",
                 () -> health.overdue() ? 1 : 0);
+        this.looks = scheduler.start(Job.of(JobKind.BACKUP, this::step, Duration.ZERO, LOOKS)
+                .reporting(() -> written)
+                .abandonedAfter(CLOSE_PATIENCE));
     }
 
-    public static BackupWorker start(BackupSource source, BackupJobs jobs, Supplier<ClusterMap> map, WallClock clock) {
-        BackupWorker worker = new BackupWorker(source, jobs, map, clock);
-        worker.thread.start();
-        return worker;
+    public static BackupWorker start(
+            Scheduler scheduler, BackupSource source, BackupJobs jobs, Supplier<ClusterMap> map, WallClock clock) {
+        return new BackupWorker(scheduler, source, jobs, map, clock);
     }
 
     /** The age of the newest whole backup, whoever made it; NaN if there is none. */
@@ -78,37 +85,24 @@ public final class BackupWorker implements AutoCloseable, Measured {
         return metrics;
     }
 
-    private void run() {
-        try {
-            while (true) {
-                look();
-                BackupRun running = current;
-                if (running == null || running.await(Duration.ZERO)) {
-                    Thread.sleep(LOOKS);
-                } else {
-                    running.await(LOOKS);
-                }
-            }
-        } catch (InterruptedException e) {
-            // closed
-        }
-    }
-
-    private void look() {
-        try {
-            BackupRun running = current;
-            Optional<BackupJob.Progress> progress = Optional.ofNullable(running).map(BackupRun::check);
+    /** A pass lasts as long as a backup. Its steps wait for the backup, so that the end is reported at once. */
+    private Step.Progress step() throws BackupException, JobException, InterruptedException {
+        BackupRun running = current;
+        if (running == null) {
+            written = Job.Amount.UNKNOWN;
             health = jobs.health();
-            if (running == null) {
-                findWork();
-            } else {
-                report(running, progress.orElseThrow());
+            findWork();
+        } else {
+            running.await(LOOKS);
+            BackupJob.Progress progress = running.check();
+            written = new Job.Amount(progress.bytes(), progress.totalBytes());
+            health = jobs.health();
+            report(running, progress);
+            if (progress.state() == BackupJob.State.FAILED) {
+                throw new JobException(progress.problem());
             }
-        } catch (BackupException e) {
-            LOG.debug("the jobs of backups are looked at again: {}", e.getMessage());
-        } catch (RuntimeException e) {
-            LOG.error("the jobs of backups can't be looked at", e);
         }
+        return current == null ? Step.Progress.DONE : Step.Progress.MORE;
     }
 
     private void findWork() throws BackupException {
@@ -150,8 +144,7 @@ public final class BackupWorker implements AutoCloseable, Measured {
     /** Gives up the backup that runs. */
     @Override
     public void close() throws InterruptedException {
-        thread.interrupt();
-        thread.join(CLOSE_PATIENCE);
+        looks.close();
         BackupRun running = current;
         if (running != null) {
             running.giveUp("the server stops");

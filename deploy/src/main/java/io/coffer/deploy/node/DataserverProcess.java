@@ -8,6 +8,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.DirectoryNames;
+import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.Heartbeat;
@@ -71,7 +72,7 @@ public final class DataserverProcess implements RoleProcess {
             ClusterVersion.requireKnown(metadata);
             ClusterClock clock = node.clock();
             Supplier<ClusterMap> map = metadata.watch()::current;
-            RoleContext context = node.context(metadata, clock, random, resources);
+            RoleContext context = node.context(metadata, clock, random, new Scheduler(Ticker.SYSTEM, clock), resources);
             DataserverRole role = new DataserverRole(context);
             Node self = node.node(reachedAt, "");
             DataServer data = open(config, role, self);
@@ -98,7 +99,7 @@ public final class DataserverProcess implements RoleProcess {
                             clock,
                             environment.removal()::tell))
                     .awaitAnswer();
-            resources.add(Presence.register(self, map, () -> register(registration, self)));
+            resources.add(Presence.register(context.scheduler(), self, map, () -> register(registration, self)));
             role.startJobs(
                     data,
                     stores,

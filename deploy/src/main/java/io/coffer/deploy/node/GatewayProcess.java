@@ -5,6 +5,7 @@ import io.coffer.common.chunk.remote.RemoteChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
+import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.remote.HeartbeatSender;
 import io.coffer.common.metadata.remote.RemoteMetadataClient;
 import io.coffer.common.seal.ClusterKey;
@@ -74,7 +75,7 @@ public final class GatewayProcess implements RoleProcess {
                     config.readFiles() ? ChunkClientOptions.DEFAULT.readingFiles() : ChunkClientOptions.DEFAULT));
             String policy = StartupRetry.until("no metaserver answers", new DefaultPolicy(metadata)::read);
             requireIntactKey(node, metadata);
-            RoleContext context = node.context(metadata, clock, random, resources);
+            RoleContext context = node.context(metadata, clock, random, new Scheduler(Ticker.SYSTEM, clock), resources);
             context.metrics().observe(stores);
             context.metrics().observeMap(map);
             GatewayRole role = new GatewayRole(
@@ -85,6 +86,7 @@ public final class GatewayProcess implements RoleProcess {
                             () -> stopping ? Optional.of("it is about to end") : notReady(map.get()), () -> true));
             RegionCheck.check(Switches.of(config.switches()).get(Switch.REGION), metadata);
             RootAccountKey.ensure(role.gateway(), metadata, environment.variables());
+            resources.add(context.scheduler().connect(metadata, context.node()));
             this.endpoints = role.listen(node.keys(), loops, UnaryOperator.identity());
             metadata.watch()
                     .listen(new RestoreWatch(
@@ -93,7 +95,7 @@ public final class GatewayProcess implements RoleProcess {
             StartupRetry.until(
                     "there are no volumes to write to: too few dataservers are there",
                     () -> notReady(metadata.watch().current()).isEmpty() ? Optional.of(true) : Optional.empty());
-            role.startJobs();
+            role.logStartNotes();
             started = true;
         } finally {
             if (!started) {

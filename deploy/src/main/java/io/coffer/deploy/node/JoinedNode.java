@@ -9,6 +9,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.config.HostPort;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.remote.Connector;
 import io.coffer.common.rpc.CertificateAuthority;
@@ -230,8 +231,14 @@ final class JoinedNode implements AutoCloseable {
     }
 
     /** Creates the context of this node's roles. */
-    RoleContext context(MetadataClient metadata, WallClock clusterTime, SecureRandom random, CloseStack resources) {
-        return RoleContext.open(identity().cluster(), identity().node(), metadata, clusterTime, random, resources);
+    RoleContext context(
+            MetadataClient metadata,
+            WallClock clusterTime,
+            SecureRandom random,
+            Scheduler scheduler,
+            CloseStack resources) {
+        return RoleContext.open(
+                identity().cluster(), identity().node(), metadata, clusterTime, random, scheduler, resources);
     }
 
     /** @param local the chunks of this process, if it has any, which are called directly */

@@ -114,7 +114,7 @@ public final class MetaserverProcess implements RoleProcess {
                 found(node, policies, metadata, random);
             }
             String policy = StartupRetry.until("the metadata groups have no leader", policies::read);
-            RoleContext context = node.context(metadata, meta.clock(), random, resources);
+            RoleContext context = node.context(metadata, meta.clock(), random, meta.scheduler(), resources);
             context.metrics().observe(meta, map);
             context.metrics().observeMap(map);
             GatewayRole gateway = new GatewayRole(

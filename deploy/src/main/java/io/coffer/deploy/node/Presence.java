@@ -2,6 +2,9 @@ package io.coffer.deploy.node;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Scheduler;
 import io.coffer.deploy.config.StartException;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -9,14 +12,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Registers a running dataserver again when the cluster map doesn't have it as it is, which happens when the metadata were restored from a backup. */
-final class Presence implements AutoCloseable {
+final class Presence {
     private static final Logger LOG = LoggerFactory.getLogger(Presence.class);
     private static final Duration LOOKS = Duration.ofSeconds(1);
 
     private final Node self;
     private final Supplier<ClusterMap> maps;
     private final Registering registering;
-    private final Thread thread = Thread.ofVirtual().name("presence").unstarted(this::run);
+
+    /** The revision of the map that was checked last. Used by the job's thread. */
+    private long checked;
 
     /** What the process did at its start. */
     @FunctionalInterface
@@ -28,31 +33,25 @@ final class Presence implements AutoCloseable {
         this.self = self;
         this.maps = maps;
         this.registering = registering;
+        this.checked = maps.get().revision();
     }
 
-    /** Registers the process, and keeps it registered until this is closed. */
-    static Presence register(Node self, Supplier<ClusterMap> maps, Registering registering)
+    /** Registers the process, and keeps it registered until the result is closed. */
+    static Scheduler.Running register(
+            Scheduler scheduler, Node self, Supplier<ClusterMap> maps, Registering registering)
             throws StartException, InterruptedException {
         registering.run();
         Presence presence = new Presence(self, maps, registering);
-        presence.thread.start();
-        return presence;
+        return scheduler.start(
+                Job.every(JobKind.REGISTRATION, LOOKS, presence::check).abandonedAfter(Duration.ZERO));
     }
 
-    private void run() {
-        long judged = maps.get().revision();
-        try {
-            while (true) {
-                Thread.sleep(LOOKS);
-                ClusterMap map = maps.get();
-                if (map.revision() != judged && isForgottenBy(map)) {
-                    registerAgain();
-                }
-                judged = map.revision();
-            }
-        } catch (InterruptedException e) {
-            // closed
+    private void check() throws InterruptedException {
+        ClusterMap map = maps.get();
+        if (map.revision() != checked && isForgottenBy(map)) {
+            registerAgain();
         }
+        checked = map.revision();
     }
 
     private boolean isForgottenBy(ClusterMap map) {
@@ -69,10 +68,5 @@ final class Presence implements AutoCloseable {
         } catch (StartException e) {
             LOG.warn("the cluster map doesn't have this process: {}", e.getMessage());
         }
-    }
-
-    @Override
-    public void close() {
-        thread.interrupt();
     }
 }

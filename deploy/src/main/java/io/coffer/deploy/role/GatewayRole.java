@@ -2,7 +2,6 @@ package io.coffer.deploy.role;
 
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
-import io.coffer.common.id.NodeId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.seal.ClusterKey;
@@ -32,7 +31,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Wires and starts a gateway. The constructor serves nothing yet, so that the process can store the root account's key first. The process then calls
- * {@link #listen} and {@link #startJobs}, or {@link #serveAdminOnly}.
+ * {@link #listen} or {@link #serveAdminOnly}.
  */
 public final class GatewayRole {
     private static final long EXTENT_LIMIT = 64L << 20;
@@ -122,7 +121,7 @@ public final class GatewayRole {
     }
 
     /**
-     * Opens all endpoints. Access logs and custom domains start before the first request and stop after the last.
+     * Opens all endpoints. The background jobs start before the first request and stop after the last.
      *
      * @param keys the directory for a self-signed certificate
      * @param homeWriters wraps each resource that writes to the home directory when it closes, so that the process can limit the wait for that disk
@@ -132,8 +131,7 @@ public final class GatewayRole {
         CloseStack resources = context.resources();
         context.metrics().observe(buffers);
         context.metrics().observe(gateway);
-        resources.add(homeWriters.apply(gateway.startAccessLogs(context.node(), home)));
-        resources.add(gateway.domains().start());
+        resources.add(homeWriters.apply(gateway.startJobs(context.scheduler(), context.node(), home)));
         return new GatewayEndpoints(
                 settings.s3(),
                 settings.admin(),
@@ -141,22 +139,14 @@ public final class GatewayRole {
                 new GatewayEndpoints.Parts(gateway, keys, loops, context));
     }
 
-    /** Starts the background jobs. Call it once the node is on the cluster map, by which the jobs divide their work. */
-    public void startJobs() {
-        CloseStack resources = context.resources();
-        NodeId node = context.node();
+    /** Logs the settings that an operator should know about. */
+    public void logStartNotes() {
         new StartNotes(gateway.clusterSwitches(), settings.s3(), settings.tls().enabled()).log();
-        resources.add(gateway.watchRootKeys());
-        resources.add(gateway.followPurges());
-        resources.add(gateway.identities().start());
-        resources.add(gateway.startRewraps(node));
-        resources.add(gateway.startCoding(node));
-        resources.add(gateway.watchDirectory(node));
     }
 
     /** Opens the admin endpoint without S3, and starts only the jobs that the admin API needs. */
     public HttpServer serveAdminOnly() throws IOException {
-        context.resources().add(gateway.identities().start());
+        context.resources().add(context.scheduler().start(gateway.identities().jobs()));
         return Endpoints.listenAdmin(
                 context,
                 settings.admin().address(),

@@ -46,7 +46,7 @@ public final class MetaserverRole {
                 Background.Pace.DEFAULT,
                 settings.lifecycle().pace(),
                 settings.retention());
-        meta.scrubber().start(settings.scrubPeriod());
+        meta.startScrub(settings.scrubPeriod());
     }
 
     /**
@@ -64,7 +64,8 @@ public final class MetaserverRole {
                 files);
         context.metrics()
                 .observe(context.resources()
-                        .add(BackupWorker.start(source, admin.gateway().backups(), map, context.clock())));
+                        .add(BackupWorker.start(
+                                context.scheduler(), source, admin.gateway().backups(), map, context.clock())));
     }
 
     /** The reason why the metadata groups cannot serve now; empty if they can. It does not wait for any disk. */

@@ -2,6 +2,7 @@ package io.coffer.deploy.role;
 
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.time.WallClock;
 import io.coffer.deploy.observe.Metrics;
@@ -11,6 +12,7 @@ import java.security.SecureRandom;
  * The services that a process gives to each of its roles.
  *
  * @param metadata a client that calls the metadata groups directly or over the network
+ * @param scheduler the metaserver's, in a process that has one
  * @param resources receives everything that a role opens, so that the process closes all its roles in the reverse order of their start
  */
 public record RoleContext(
@@ -19,6 +21,7 @@ public record RoleContext(
         MetadataClient metadata,
         WallClock clock,
         SecureRandom random,
+        Scheduler scheduler,
         Metrics metrics,
         CloseStack resources) {
 
@@ -29,7 +32,10 @@ public record RoleContext(
             MetadataClient metadata,
             WallClock clock,
             SecureRandom random,
+            Scheduler scheduler,
             CloseStack resources) {
-        return new RoleContext(cluster, node, metadata, clock, random, resources.add(new Metrics()), resources);
+        Metrics metrics = resources.add(new Metrics());
+        metrics.observe(scheduler);
+        return new RoleContext(cluster, node, metadata, clock, random, scheduler, metrics, resources);
     }
 }

@@ -132,7 +132,13 @@ public final class CofferServer implements AutoCloseable {
             madeRoot = madeCredentials().filter(_ -> isNew);
 
             RoleContext context = RoleContext.open(
-                    identity.cluster(), identity.node(), meta.client(), WallClock.SYSTEM, secure, resources);
+                    identity.cluster(),
+                    identity.node(),
+                    meta.client(),
+                    WallClock.SYSTEM,
+                    secure,
+                    meta.scheduler(),
+                    resources);
             DataserverRole dataserver = new DataserverRole(context);
             SystemGroup group = dataserver.systemGroup();
             List<String> disks = directories.all().stream()
@@ -172,7 +178,7 @@ public final class CofferServer implements AutoCloseable {
                     gateway::map,
                     new RepairEngine.Pace(
                             REPAIR_BYTES_PER_SECOND, config.storage().crossCheckPeriod()));
-            resources.add(new MetadataSpaceReclaimer(data::disks, meta::giveBackSpace).start());
+            resources.add(meta.scheduler().start(new MetadataSpaceReclaimer(data::disks, meta::giveBackSpace).job()));
             MetaserverRole metaserver = new MetaserverRole(context, meta, gateway::map);
             metaserver.startJobs(
                     stores,
@@ -191,7 +197,7 @@ public final class CofferServer implements AutoCloseable {
             metaserver.startBackups(gateway, config.directories(), storeKeys::belongings);
             this.endpoints = gateway.listen(
                     storeKeys.files(), resources.add(EventLoops.start("s3")), HungDirectory::withDeadline);
-            gateway.startJobs();
+            gateway.logStartNotes();
             started = true;
         } finally {
             if (!started) {

@@ -1,8 +1,11 @@
 package io.coffer.deploy.single;
 
-import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.io.IsolatedCalls;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobException;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Scheduler;
 import io.coffer.deploy.config.StartException;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.consensus.CopySet;
@@ -12,10 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,8 +40,8 @@ final class MetadataCopies implements AutoCloseable {
     private final StoreKeys keys;
     private final List<StoreDirectory> others = new CopyOnWriteArrayList<>();
     private final ClusterId cluster;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(new NamedThreads("metadata-copies"));
+    private final Scheduler.Running job;
+    private volatile boolean closed;
 
     /** By directory, as of the last look, so that each is told once. Used by the one thread alone. */
     private final Map<String, String> problems = new HashMap<>();
@@ -58,17 +59,16 @@ final class MetadataCopies implements AutoCloseable {
         this.keys = keys;
         directories.all().stream().filter(directory -> directory != holder).forEach(others::add);
         this.cluster = cluster;
+        this.job = meta.scheduler()
+                .start(Job.every(JobKind.METADATA_COPIES, PERIOD, this::keep)
+                        .firstAfter(Duration.ZERO)
+                        .uninterrupted()
+                        .abandonedAfter(CLOSE_PATIENCE));
     }
 
     /** Begins to keep copies. The disks are open. */
     static MetadataCopies start(MetaServer meta, StoreDirectories directories, StoreKeys keys, ClusterId cluster) {
-        MetadataCopies copies = new MetadataCopies(meta, directories, keys, cluster);
-        copies.schedule();
-        return copies;
-    }
-
-    private void schedule() {
-        thread.scheduleWithFixedDelay(this::keep, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+        return new MetadataCopies(meta, directories, keys, cluster);
     }
 
     /** Keeps a copy in a directory that was left out at the start, too. */
@@ -76,7 +76,7 @@ final class MetadataCopies implements AutoCloseable {
         others.add(directory);
     }
 
-    private void keep() {
+    private void keep() throws JobException {
         if (!others.isEmpty()) {
             keepCopies();
         }
@@ -88,6 +88,9 @@ final class MetadataCopies implements AutoCloseable {
             if (!problem.equals(problems.put(holder.path(), problem))) {
                 LOG.warn("the keys in {} can't be verified or replaced: {}", holder.path(), problem);
             }
+        }
+        if (!problems.isEmpty()) {
+            throw new JobException(new TreeMap<>(problems).toString());
         }
     }
 
@@ -119,7 +122,7 @@ final class MetadataCopies implements AutoCloseable {
                 directories.requireReplaceable(directory);
                 keys.copyTo(directory);
                 // A call that has hung until after the stop must not lock the directory again.
-                if (!thread.isShutdown()) {
+                if (!closed) {
                     meta.keepCopyIn(directory.inside(StoreDirectory.META));
                 }
             }
@@ -145,10 +148,8 @@ final class MetadataCopies implements AutoCloseable {
 
     /** A disk that hangs isn't waited for. */
     @Override
-    public void close() throws InterruptedException {
-        thread.shutdown();
-        if (!thread.awaitTermination(CLOSE_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-            LOG.warn("a directory with metadata doesn't answer");
-        }
+    public void close() {
+        closed = true;
+        job.close();
     }
 }

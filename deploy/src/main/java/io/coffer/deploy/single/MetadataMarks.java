@@ -1,29 +1,27 @@
 package io.coffer.deploy.single;
 
-import io.coffer.common.concurrent.NamedThreads;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.IsolatedCalls;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Scheduler;
 import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.deploy.config.StartException;
 import io.coffer.metaserver.MetaServer;
 import io.coffer.metaserver.consensus.StoredGroups;
-import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Periodically writes the position of the metadata to every disk, and checks at the start that the metadata are not older. */
-final class MetadataMarks implements Closeable {
+final class MetadataMarks {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataMarks.class);
 
     /** So much work may be missing in an old copy of the metadata that is taken for the current one, if the process was killed. */
@@ -33,10 +31,8 @@ final class MetadataMarks implements Closeable {
 
     private final MetaServer meta;
     private final List<StoreDirectory> directories;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(new NamedThreads("metadata-marks"));
 
-    /** By directory, so that one that hangs holds up neither the others nor the stop. Used by the one thread alone, as is the next. */
+    /** By directory, so that one that hangs holds up neither the others nor the stop. Used by one thread at a time, as is the next. */
     private final Map<String, IsolatedCalls> writing = new TreeMap<>();
 
     private MetadataMark last = new MetadataMark(Map.of());
@@ -103,11 +99,17 @@ final class MetadataMarks implements Closeable {
         }
     }
 
-    /** Begins to tell the disks: at once, now and then, and when it is closed. */
-    static MetadataMarks start(MetaServer meta, List<StoreDirectory> directories) {
+    /** Writes the marks at once, periodically, and when the result is closed. The metadata must still be open then. */
+    static Scheduler.Running start(MetaServer meta, List<StoreDirectory> directories) {
         MetadataMarks marks = new MetadataMarks(meta, directories);
-        marks.thread.scheduleWithFixedDelay(marks::write, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
-        return marks;
+        Scheduler.Running job = meta.scheduler()
+                .start(Job.every(JobKind.METADATA_MARKS, PERIOD, marks::write)
+                        .firstAfter(Duration.ZERO)
+                        .uninterrupted());
+        return () -> {
+            job.close();
+            marks.write();
+        };
     }
 
     private void write() {
@@ -136,12 +138,5 @@ final class MetadataMarks implements Closeable {
             }
         }
         last = mark;
-    }
-
-    /** Tells the disks once more; the metadata are still open. */
-    @Override
-    public void close() {
-        thread.execute(this::write);
-        thread.close();
     }
 }

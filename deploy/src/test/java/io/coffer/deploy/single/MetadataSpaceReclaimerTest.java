@@ -29,9 +29,7 @@ final class MetadataSpaceReclaimerTest {
     }
 
     private void look(DiskStatus... disks) {
-        try (MetadataSpaceReclaimer room = new MetadataSpaceReclaimer(() -> List.of(disks), () -> asked++)) {
-            room.look();
-        }
+        new MetadataSpaceReclaimer(() -> List.of(disks), () -> asked++).look();
     }
 
     private static DiskStatus status(String path, Disk.State state) {

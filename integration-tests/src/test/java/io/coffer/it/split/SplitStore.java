@@ -13,6 +13,8 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.RequestId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.RealFileSystem;
+import io.coffer.common.io.fault.CrashableFileSystem;
+import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupCommand;
@@ -176,8 +178,10 @@ final class SplitStore implements AutoCloseable {
                         ThreadLocalRandom::current,
                         random));
         gateway.accounts().ensureRootKey(root, StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
-        open(gateway.identities().start());
-        open(gateway.startRewraps(new NodeId(UUID.randomUUID())));
+        open(gateway.startJobs(
+                new Scheduler(Ticker.SYSTEM, WallClock.SYSTEM),
+                new NodeId(UUID.randomUUID()),
+                new CrashableFileSystem()));
         URI s3 = listen("s3", gateway.s3(), gateway.protocolErrors());
         URI admin = listen("admin", gateway.admin(), HttpErrorRenderer.PLAIN_TEXT);
         return open(new Store(s3, admin, StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY));

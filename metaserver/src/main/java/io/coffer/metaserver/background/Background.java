@@ -5,6 +5,10 @@ import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Scheduler;
+import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
@@ -12,12 +16,15 @@ import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import java.io.Closeable;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -32,11 +39,11 @@ public final class Background implements Closeable, Measured {
     private static final Logger LOG = LoggerFactory.getLogger(Background.class);
 
     private final MetricSet metrics = new MetricSet();
-    private final List<BackgroundLoop> loops;
+    private final Scheduler.Running jobs;
     private final ExecutorService deleting;
 
-    private Background(List<BackgroundLoop> loops, ExecutorService deleting, List<Measured> measured) {
-        this.loops = loops;
+    private Background(Scheduler.Running jobs, ExecutorService deleting, List<Measured> measured) {
+        this.jobs = jobs;
         this.deleting = deleting;
         measured.forEach(metrics::include);
     }
@@ -87,6 +94,7 @@ public final class Background implements Closeable, Measured {
      * @param heartbeats of a cluster's nodes, which tell of their disks; empty in a cluster of one process
      */
     public static Background start(
+            Scheduler scheduler,
             MetadataClient client,
             ChunkStores stores,
             Groups groups,
@@ -108,92 +116,64 @@ public final class Background implements Closeable, Measured {
         DiskReporter.Statuses disks =
                 heartbeats.isPresent() ? node -> heartbeats.get().disks(node.id()) : node -> disks(stores, node);
         RepairWatch repair = new RepairWatch(calls, disks, groups, ticker);
-        List<BackgroundLoop> loops = List.of(
-                loop(ticker, "watch of repair", repair, Pace.BUSY_PAUSE, pace.disks()),
-                loop(
-                        ticker,
-                        "reclaim",
-                        new Reclaimer(calls, sideBySide, groups, clock, hold, policies),
-                        Pace.BUSY_PAUSE,
-                        pace.reclaim()),
-                loop(ticker, "release of parts", new PartReleaser(calls, groups), Pace.BUSY_PAUSE, pace.release()),
-                // They delete on the same disks and note what they find there, so they take turns.
-                new BackgroundLoop(
-                        "orphans",
-                        List.of(
-                                new BackgroundLoop.Task(
-                                        "search for orphans",
-                                        OrphanCollector.ofAll(calls, oneDisk, groups, clock, pace.orphanAge(), notes),
-                                        pace.orphanPage(),
-                                        pace.orphans()),
-                                new BackgroundLoop.Task(
-                                        "search for orphans on disks that have returned",
-                                        OrphanCollector.ofReturned(
-                                                calls, oneDisk, groups, clock, pace.orphanAge(), notes),
-                                        pace.orphanPage(),
-                                        pace.reclaim()),
-                                new BackgroundLoop.Task(
-                                        "deletion of orphans that an operator allows",
-                                        OrphanCollector.ofAllowed(
-                                                calls, oneDisk, groups, clock, pace.orphanAge(), notes),
-                                        Pace.BUSY_PAUSE,
-                                        Limits.ALLOWED_ORPHANS_EVERY)),
-                        ticker),
-                loop(
-                        ticker,
-                        "finishing of buckets",
-                        new BucketFinisher(calls, groups, clock),
-                        Pace.BUSY_PAUSE,
-                        pace.buckets()),
-                loop(
-                        ticker,
-                        "purge of buckets",
-                        new BucketPurger(calls, groups, clock),
-                        Pace.PURGE_PAUSE,
-                        pace.volumes()),
-                loop(
-                        ticker,
-                        "making of volumes",
-                        new VolumeKeeper(calls, groups, policies, heartbeats.isEmpty()),
-                        Pace.BUSY_PAUSE,
-                        pace.volumes()),
-                loop(
-                        ticker,
-                        "deletion of volumes",
+        Duration busy = Pace.BUSY_PAUSE;
+        Duration age = pace.orphanAge();
+        Lock orphans = new ReentrantLock(true);
+        OrphanCollector all = OrphanCollector.ofAll(calls, oneDisk, groups, clock, age, notes);
+        OrphanCollector returned = OrphanCollector.ofReturned(calls, oneDisk, groups, clock, age, notes);
+        OrphanCollector allowed = OrphanCollector.ofAllowed(calls, oneDisk, groups, clock, age, notes);
+        BucketPurger purger = new BucketPurger(calls, groups, clock);
+        VolumeKeeper keeper = new VolumeKeeper(calls, groups, policies, heartbeats.isEmpty());
+        List<Job> ofSystemGroup = List.of(
+                Job.of(JobKind.REPAIR_WATCH, repair, busy, pace.disks()),
+                Job.of(JobKind.ORPHAN_SCAN, holding(orphans, all), pace.orphanPage(), pace.orphans())
+                        .reporting(all::progress)
+                        .resuming(all),
+                Job.of(JobKind.RETURNED_DISK_SCAN, holding(orphans, returned), pace.orphanPage(), pace.reclaim())
+                        .reporting(returned::progress),
+                Job.of(JobKind.ORPHAN_DELETION, holding(orphans, allowed), busy, Limits.ALLOWED_ORPHANS_EVERY)
+                        .reporting(allowed::progress),
+                Job.of(JobKind.BUCKET_RECOVERY, new BucketFinisher(calls, groups, clock), busy, pace.buckets()),
+                Job.of(JobKind.BUCKET_PURGE, purger, Pace.PURGE_PAUSE, pace.volumes())
+                        .reporting(purger::progress),
+                Job.of(JobKind.VOLUME_CREATION, keeper, busy, pace.volumes()),
+                Job.of(
+                        JobKind.VOLUME_DELETION,
                         new UnusedVolumes(calls, groups, policies, ticker),
-                        Pace.BUSY_PAUSE,
+                        busy,
                         pace.volumes()),
-                loop(
-                        ticker,
-                        "replacement of members",
-                        new MemberReplacer(calls, groups, ticker),
-                        Pace.BUSY_PAUSE,
-                        pace.volumes()),
-                loop(
-                        ticker,
-                        "forgetting of replaced disks",
-                        new ReplacedDisks(calls, groups),
-                        Pace.BUSY_PAUSE,
-                        pace.volumes()),
-                loop(ticker, "versions of groups", new GroupVersions(calls, groups), Pace.BUSY_PAUSE, pace.volumes()),
-                loop(
-                        ticker,
-                        "report of disks",
+                Job.of(JobKind.MEMBER_REPLACEMENT, new MemberReplacer(calls, groups, ticker), busy, pace.volumes()),
+                Job.of(JobKind.DISK_REMOVAL, new ReplacedDisks(calls, groups), busy, pace.volumes()),
+                Job.of(
+                        JobKind.DISK_REPORTS,
                         new DiskReporter(calls, disks, groups, notes, ticker),
-                        Pace.BUSY_PAUSE,
-                        pace.disks()),
-                loop(
-                        ticker,
-                        "lifecycle of objects",
-                        new LifecycleEngine(calls, groups, lifecyclePace, tally),
-                        lifecyclePace.busyPause(),
-                        lifecyclePace.look()));
-        loops.forEach(BackgroundLoop::start);
-        return new Background(loops, deleting, List.of(tally, notes, repair, hold));
+                        busy,
+                        pace.disks()));
+        Reclaimer reclaimer = new Reclaimer(calls, sideBySide, groups, clock, hold, policies);
+        LifecycleEngine lifecycle = new LifecycleEngine(calls, groups, lifecyclePace, tally);
+        List<Job> ofBucketGroups = List.of(
+                Job.of(JobKind.RECLAIM, reclaimer, busy, pace.reclaim()),
+                Job.of(JobKind.PART_RELEASE, new PartReleaser(calls, groups), busy, pace.release()),
+                Job.of(JobKind.GROUP_VERSIONS, new GroupVersions(calls, groups), busy, pace.volumes()),
+                Job.of(JobKind.LIFECYCLE, lifecycle, lifecyclePace.busyPause(), lifecyclePace.look())
+                        .reporting(lifecycle::progress)
+                        .resuming(lifecycle));
+        List<Job> jobs = new ArrayList<>();
+        ofSystemGroup.forEach(job -> jobs.add(job.forLeaderOf(groups::ledSystemGroup)));
+        ofBucketGroups.forEach(job -> jobs.add(job.forLeaderOf(groups::ledBucketGroups)));
+        return new Background(scheduler.start(jobs), deleting, List.of(tally, notes, repair, hold));
     }
 
-    private static BackgroundLoop loop(Ticker ticker, String name, Step step, Duration busyPause, Duration idlePause) {
-        return new BackgroundLoop(name, List.of(new BackgroundLoop.Task(name, step, busyPause, idlePause)), ticker);
+    /** The scans for orphans delete on the same disks and record their findings in one value, so their steps take turns. */
+    private static Step holding(Lock lock, Step step) {
+        return () -> {
+            lock.lockInterruptibly();
+            try {
+                return step.run();
+            } finally {
+                lock.unlock();
+            }
+        };
     }
 
     /** One for each disk that is being deleted on, as long as that takes. Deletes of this process' own disks call native code. */
@@ -226,8 +206,7 @@ public final class Background implements Closeable, Measured {
 
     @Override
     public void close() {
-        loops.forEach(BackgroundLoop::interrupt);
-        loops.forEach(BackgroundLoop::close);
+        jobs.close();
         deleting.shutdownNow();
         deleting.close();
     }

@@ -2,6 +2,7 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;

@@ -2,6 +2,8 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -90,6 +92,11 @@ final class BucketPurger implements Step {
             throw e;
         }
         return Progress.MORE;
+    }
+
+    /** The versions deleted from the current bucket. */
+    Job.Amount progress() {
+        return work == null ? Job.Amount.UNKNOWN : new Job.Amount(work.versions, 0);
     }
 
     private void step(Work current) throws MetadataUnavailableException, RefusedException, InterruptedException {

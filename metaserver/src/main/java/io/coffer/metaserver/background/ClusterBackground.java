@@ -1,5 +1,8 @@
 package io.coffer.metaserver.background;
 
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
@@ -11,16 +14,13 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/**
- * What a cluster of several processes needs on top of {@link Background}: who is there, and which metaserver has which group. On
- * threads of its own, as neither may wait for a slow disk, nor the one for the other.
- */
+/** The jobs that only a cluster needs: watching the nodes, and placing the metadata groups on metaservers. */
 public final class ClusterBackground implements Closeable {
-    private final BackgroundLoop liveness;
-    private final BackgroundLoop membership;
+    private final Scheduler.Running liveness;
+    private final Scheduler.Running membership;
     private final ExecutorService movers;
 
-    private ClusterBackground(BackgroundLoop liveness, BackgroundLoop membership, ExecutorService movers) {
+    private ClusterBackground(Scheduler.Running liveness, Scheduler.Running membership, ExecutorService movers) {
         this.liveness = liveness;
         this.membership = membership;
         this.movers = movers;
@@ -43,6 +43,7 @@ public final class ClusterBackground implements Closeable {
 
     /** @param policies the names of the configured protection policies, once they are known */
     public static ClusterBackground start(
+            Scheduler scheduler,
             MetadataClient client,
             Groups groups,
             GroupHost.All hosts,
@@ -54,34 +55,23 @@ public final class ClusterBackground implements Closeable {
             Settings settings) {
         Calls calls = new Calls(client, clock, random);
         Duration busy = Settings.BUSY_PAUSE;
-        BackgroundLoop liveness = new BackgroundLoop(
-                "node-watch",
-                List.of(new BackgroundLoop.Task(
-                        "watch of nodes",
-                        new NodeWatch(calls, groups, heartbeats, ticker, settings.lostAfter()),
-                        busy,
-                        settings.nodes())),
-                ticker);
+        NodeWatch nodes = new NodeWatch(calls, groups, heartbeats, ticker, settings.lostAfter());
         // As many threads as groups and metaservers at most, and platform threads, as opening a group calls RocksDB.
         ExecutorService movers = Executors.newCachedThreadPool(
                 Thread.ofPlatform().daemon().name("group-moves-", 0).factory());
-        BackgroundLoop membership = new BackgroundLoop(
-                "group-membership",
-                List.of(new BackgroundLoop.Task(
-                        "membership of groups",
-                        new GroupMembership(
-                                calls,
-                                groups,
-                                hosts,
-                                map -> new GroupPlan(map, settings.bucketGroups(), policies.get()),
-                                movers,
-                                Limits.MOVES_PATIENCE),
-                        busy,
-                        settings.membership())),
-                ticker);
-        liveness.start();
-        membership.start();
-        return new ClusterBackground(liveness, membership, movers);
+        GroupMembership members = new GroupMembership(
+                calls,
+                groups,
+                hosts,
+                map -> new GroupPlan(map, settings.bucketGroups(), policies.get()),
+                movers,
+                Limits.MOVES_PATIENCE);
+        Job liveness = Job.of(JobKind.NODE_WATCH, nodes, busy, settings.nodes());
+        Job membership = Job.of(JobKind.GROUP_MEMBERSHIP, members, busy, settings.membership());
+        return new ClusterBackground(
+                scheduler.start(liveness.forLeaderOf(groups::ledSystemGroup)),
+                scheduler.start(membership.forLeaderOf(groups::ledSystemGroup)),
+                movers);
     }
 
     @Override

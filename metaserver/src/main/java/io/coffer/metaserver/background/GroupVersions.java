@@ -2,6 +2,7 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -51,7 +52,7 @@ final class GroupVersions implements Step {
 
     @Override
     public Progress run() throws MetadataUnavailableException, RefusedException, InterruptedException {
-        List<GroupId> led = groups.local().stream().filter(groups::leads).toList();
+        List<GroupId> led = groups.ledBucketGroups();
         told.keySet().retainAll(led);
         if (led.isEmpty()) {
             return Progress.DONE;

@@ -2,6 +2,7 @@ package io.coffer.metaserver.background;
 
 import io.coffer.common.id.GroupId;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The groups as background work sees them. Thread-safe. */
 public interface Groups {
@@ -13,4 +14,34 @@ public interface Groups {
 
     /** Every bucket group of the cluster, in ascending order. */
     List<GroupId> all();
+
+    /** The bucket groups that this process leads. */
+    default List<GroupId> ledBucketGroups() {
+        return local().stream().filter(this::leads).toList();
+    }
+
+    /** The system group if this process leads it, and otherwise nothing. */
+    default List<GroupId> ledSystemGroup() {
+        return leads(GroupId.SYSTEM) ? List.of(GroupId.SYSTEM) : List.of();
+    }
+
+    /** The groups of a single-node deployment, which has all bucket groups. */
+    static Groups ofSingleNode(List<GroupId> bucketGroups, Predicate<GroupId> leads) {
+        return new Groups() {
+            @Override
+            public boolean leads(GroupId group) {
+                return leads.test(group);
+            }
+
+            @Override
+            public List<GroupId> local() {
+                return bucketGroups;
+            }
+
+            @Override
+            public List<GroupId> all() {
+                return bucketGroups;
+            }
+        };
+    }
 }

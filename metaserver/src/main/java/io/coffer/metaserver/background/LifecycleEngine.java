@@ -3,6 +3,9 @@ package io.coffer.metaserver.background;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.PartitionId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.Resumable;
+import io.coffer.common.job.Step;
 import io.coffer.common.lifecycle.LifecycleCodec;
 import io.coffer.common.lifecycle.LifecycleRules;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -14,21 +17,26 @@ import io.coffer.common.metadata.bucket.BucketQuery.ListBuckets;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.common.metadata.bucket.DocumentKind;
 import io.coffer.common.metadata.bucket.Partition;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Applies the lifecycle rules of buckets to the partitions of the groups that this server leads: each once a day, behind the midnight at
- * which days end, and when its bucket's rules change. What was done is known to this process alone. Who leads a group next begins
- * anew and finds what is left; two that both believe to lead do no harm either, as every removal is on condition. Used by one
- * thread.
+ * which days end, and when its bucket's rules change. The next leader of a group continues the scans that were
+ * under way from their cursors, and repeats the finished ones. Two servers that both believe they lead do no harm, because every removal is
+ * conditional. Used by one thread.
  */
-final class LifecycleEngine implements Step {
+final class LifecycleEngine implements Step, Resumable {
     private static final Logger LOG = LoggerFactory.getLogger(LifecycleEngine.class);
 
     private final Calls calls;
@@ -45,6 +53,12 @@ final class LifecycleEngine implements Step {
     /** The last scan of partitions that was finished, the latest last. */
     private final Map<PartitionId, Pass> passes = new LinkedHashMap<>();
 
+    /** The scans that an earlier leader left unfinished, until they are continued here. */
+    private final Map<PartitionId, Position> inherited = new HashMap<>();
+
+    /** The count of entries looked at when the engine was last idle. */
+    private long lookedBefore;
+
     private String after = "";
 
     /** Whether every bucket was looked at, and when. */
@@ -56,6 +70,26 @@ final class LifecycleEngine implements Step {
 
     /** @param day that it began in */
     private record Pass(long revision, long day) {}
+
+    /** One line of a cursor. */
+    private record Position(GroupId group, PartitionId partition, Pass pass, String key) {
+        String encode() {
+            String hex = HexFormat.of().formatHex(key.getBytes(StandardCharsets.UTF_8));
+            return partition.value() + " " + pass.revision() + " " + pass.day() + " " + hex + "\n";
+        }
+
+        static Position decode(GroupId group, String line) {
+            String[] fields = line.split(" ", -1);
+            if (fields.length != 4) {
+                throw new IllegalArgumentException("not a position of a lifecycle scan: " + line);
+            }
+            return new Position(
+                    group,
+                    new PartitionId(Long.parseLong(fields[0])),
+                    new Pass(Long.parseLong(fields[1]), Long.parseLong(fields[2])),
+                    new String(HexFormat.of().parseHex(fields[3]), StandardCharsets.UTF_8));
+        }
+    }
 
     private record Active(Candidate of, LifecycleScan scan, Pass pass, long sinceMillis) {}
 
@@ -85,9 +119,44 @@ final class LifecycleEngine implements Step {
         tally.underWay(active.size());
         if (active.isEmpty() && candidates.isEmpty() && listed) {
             listed = false;
+            inherited.clear();
+            lookedBefore = tally.looked();
             return Progress.DONE;
         }
         return Progress.MORE;
+    }
+
+    /** The versions and uploads looked at in this pass. */
+    Job.Amount progress() {
+        return new Job.Amount(tally.looked() - lookedBefore, 0);
+    }
+
+    @Override
+    public String cursor(GroupId group) {
+        Map<PartitionId, Position> positions = new TreeMap<>(inherited);
+        for (Active one : active) {
+            Partition partition = one.of().partition();
+            positions.put(
+                    partition.id(),
+                    new Position(
+                            partition.group(),
+                            partition.id(),
+                            one.pass(),
+                            one.scan().completeKey()));
+        }
+        return positions.values().stream()
+                .filter(position ->
+                        position.group().equals(group) && !position.key().isEmpty())
+                .map(Position::encode)
+                .collect(Collectors.joining());
+    }
+
+    @Override
+    public void resume(GroupId group, String cursor) {
+        cursor.lines().map(line -> Position.decode(group, line)).forEach(left -> inherited.put(left.partition(), left));
+        // The buckets of the group may be on pages that were listed before it was led from here.
+        after = "";
+        listed = false;
     }
 
     private void look() throws MetadataUnavailableException, RefusedException, InterruptedException {
@@ -147,8 +216,15 @@ final class LifecycleEngine implements Step {
             remember(candidate.partition().id(), pass);
             return;
         }
+        Position left = inherited.remove(candidate.partition().id());
+        String afterKey = "";
+        if (left != null && left.pass().revision() == pass.revision()) {
+            // It keeps the day on which it began, so a scan that began yesterday is followed by a whole one.
+            pass = left.pass();
+            afterKey = left.key();
+        }
         LifecycleScan scan =
-                new LifecycleScan(calls, candidate.bucket(), candidate.partition(), rules, pace.day(), tally);
+                new LifecycleScan(calls, candidate.bucket(), candidate.partition(), rules, pace.day(), tally, afterKey);
         active.add(new Active(candidate, scan, pass, now));
     }
 

@@ -1,5 +1,6 @@
 package io.coffer.metaserver.background;
 
+import io.coffer.common.job.Step;
 import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.lifecycle.LifecycleRules;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -60,16 +61,26 @@ final class LifecycleScan {
     private @Nullable ObjectVersion lastVersion;
     private @Nullable Upload lastUpload;
 
+    /** The key before that of the last version; empty if there is none. */
+    private String previousKey;
+
+    /** All versions up to this key were judged, and their removals are done. Empty at the beginning. */
+    private String completeKey;
+
     /** Where the last page stopped on its way. */
     private ByteBuffer resume = Query.BEGIN;
 
+    /** @param afterKey the key behind which it begins; empty for all */
     LifecycleScan(
             Calls calls,
             Bucket bucket,
             Partition partition,
             LifecycleRules rules,
             LifecycleDay day,
-            LifecycleTally tally) {
+            LifecycleTally tally,
+            String afterKey) {
+        previousKey = afterKey;
+        completeKey = afterKey;
         this.calls = calls;
         this.bucket = bucket;
         this.partition = partition;
@@ -82,6 +93,11 @@ final class LifecycleScan {
         prefix = rules.commonPrefix();
         versionsDone = !rules.concernsVersions();
         uploadsDone = !rules.concernsUploads();
+    }
+
+    /** The key behind which another scan can continue this one. The versions of a key are judged together, so it is never inside a key. */
+    String completeKey() {
+        return completeKey;
     }
 
     /** Whether it has still to read a page, for which the rules should still hold. */
@@ -108,13 +124,14 @@ final class LifecycleScan {
 
     private void readVersions() throws MetadataUnavailableException, RefusedException, InterruptedException {
         ObjectVersion last = lastVersion;
+        completeKey = previousKey; // A page is read only when no removal is left.
         VersionsPage page = calls.ask(
                 partition.group(),
                 new ListVersions(
                         ref,
                         prefix,
                         "",
-                        last == null ? "" : last.key(),
+                        last == null ? completeKey : last.key(),
                         last == null ? null : new VersionSelector.Exact(last.version()),
                         Query.MAX_PAGE,
                         true,
@@ -124,6 +141,9 @@ final class LifecycleScan {
         for (Entry<ObjectVersion> entry : page.entries()) {
             if (entry instanceof Entry.Item<ObjectVersion>(ObjectVersion version)) {
                 judge.show(version, now);
+                if (lastVersion != null && !lastVersion.key().equals(version.key())) {
+                    previousKey = lastVersion.key();
+                }
                 lastVersion = version;
             }
         }

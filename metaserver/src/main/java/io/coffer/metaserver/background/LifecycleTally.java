@@ -35,6 +35,10 @@ public final class LifecycleTally implements Measured {
         return metrics;
     }
 
+    long looked() {
+        return looked.sum();
+    }
+
     void looked(int count) {
         looked.add(count);
     }

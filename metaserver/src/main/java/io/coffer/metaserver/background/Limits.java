@@ -10,9 +10,6 @@ final class Limits {
     /** How long a step waits for one answer of a group. */
     static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
 
-    /** How soon a step that failed is tried again; twice as long after each further failure, up to its idle pause. */
-    static final Duration FIRST_RETRY = Duration.ofSeconds(1);
-
     /** Extents deleted by one step of the reclaimer: a few syncs of each disk. Writes to a disk are refused when some thousand changes are under way. */
     static final int RECLAIMED_PER_STEP = 512;
 

@@ -6,6 +6,9 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.Resumable;
+import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
@@ -14,7 +17,9 @@ import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.time.WallClock;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * <p>Metadata that are lost, founded again or restored from an old copy name nothing of what is on the disks. So each disk is counted
  * first ({@link OrphanPass}), and what looks like that stays until an operator decides ({@link HeldOrphans}). Used by one thread.
  */
-final class OrphanCollector implements Step {
+final class OrphanCollector implements Step, Resumable {
     private static final Logger LOG = LoggerFactory.getLogger(OrphanCollector.class);
 
     private final Calls calls;
@@ -49,6 +54,14 @@ final class OrphanCollector implements Step {
 
     /** The disk that was begun last; null to begin with the first. */
     private @Nullable DiskId disk;
+
+    /** The disk before that one, which is complete; null if there is none. */
+    private @Nullable DiskId previous;
+
+    /** Whether the search continues another leader's, and has not chosen its disks yet. */
+    private boolean resumed;
+
+    private Job.Amount progress = Job.Amount.UNKNOWN;
 
     /** What is under way on it; null when it is done. */
     private @Nullable OrphanPass pass;
@@ -125,17 +138,42 @@ final class OrphanCollector implements Step {
         return Progress.MORE;
     }
 
+    Job.Amount progress() {
+        return progress;
+    }
+
+    /** The last complete disk. A disk is counted before anything on it is deleted, so a successor repeats an incomplete one. */
+    @Override
+    public String cursor(GroupId group) {
+        DiskId complete = pass == null ? disk : previous;
+        return complete == null ? "" : complete.value().toString();
+    }
+
+    @Override
+    public void resume(GroupId group, String cursor) {
+        disk = new DiskId(UUID.fromString(cursor));
+        pass = null;
+        resumed = true;
+    }
+
     /** The disk behind the one before, in the order of ids. */
     private @Nullable OrphanPass next(ClusterMap map)
             throws MetadataUnavailableException, RefusedException, InterruptedException {
         DiskId before = disk;
-        if (before == null) {
+        if (before == null || resumed) {
             included = selection.of(map, notes.read());
             collected = new CollectedExtents();
+            resumed = false;
         }
-        Optional<Disk> next = map.disks().values().stream()
-                .filter(candidate -> before == null || candidate.id().value().compareTo(before.value()) > 0)
+        List<Disk> chosen = map.disks().values().stream()
                 .filter(candidate -> included.test(candidate.id()))
+                .toList();
+        List<Disk> left = chosen.stream()
+                .filter(candidate -> before == null || candidate.id().value().compareTo(before.value()) > 0)
+                .toList();
+        previous = before;
+        progress = new Job.Amount(chosen.size() - left.size(), chosen.size());
+        Optional<Disk> next = left.stream()
                 .min(Comparator.comparing(candidate -> candidate.id().value()));
         if (next.isEmpty()) {
             return null;

@@ -1,6 +1,7 @@
 package io.coffer.metaserver.background;
 
 import io.coffer.common.id.GroupId;
+import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.reclaim.ReclaimCommand.ReleaseParts;

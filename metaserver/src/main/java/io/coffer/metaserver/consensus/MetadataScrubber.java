@@ -1,8 +1,11 @@
 package io.coffer.metaserver.consensus;
 
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobException;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Scheduler;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -13,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads all metadata of a server, and their copies in other directories, soon after the start and then once in each period. Thread-safe. */
-public final class MetadataScrubber implements Closeable, Measured {
+public final class MetadataScrubber implements Measured {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataScrubber.class);
 
     private static final long BYTES_PER_SECOND = 32L << 20;
@@ -31,28 +34,37 @@ public final class MetadataScrubber implements Closeable, Measured {
     private final CountDownLatch closing = new CountDownLatch(1);
     private final LongAdder bytes = metrics.counter(
             "coffer.metadata.scrubbed.bytes", "Bytes of metadata and their copies that were read to find damage");
-    private volatile Thread thread = Thread.ofPlatform().unstarted(() -> {});
+
+    /** The delay before the next pass. Used by the job's thread. */
+    private Duration delay = FIRST_PASS;
 
     public MetadataScrubber(RaftNode raft) {
         this.raft = raft;
     }
 
-    /** Begins the periodic passes. */
-    public void start(Duration period) {
-        thread = Thread.ofPlatform().daemon().name("scrub-metadata").start(() -> run(period));
+    /** The periodic passes. Closing the job ends a pass at its next read, and does not wait for a disk that hangs. */
+    public Scheduler.Running start(Scheduler scheduler, Duration period) {
+        Scheduler.Running job = scheduler.start(Job.every(JobKind.METADATA_SCRUB, () -> delay, () -> pass(period))
+                .firstAfter(shorter(period, FIRST_PASS))
+                .uninterrupted()
+                .abandonedAfter(CLOSE_PATIENCE));
+        return () -> {
+            closing.countDown();
+            job.close();
+        };
     }
 
-    private void run(Duration period) {
+    private void pass(Duration period) throws InterruptedIOException, InterruptedException, JobException {
+        long began = System.nanoTime();
+        boolean intact = false;
         try {
-            pause(shorter(period, FIRST_PASS));
-            while (true) {
-                long began = System.nanoTime();
-                boolean intact = scrub(this::throttle);
-                pause(SHORTEST_PAUSE);
-                pause((intact ? period : shorter(period, RETRY)).minusNanos(System.nanoTime() - began));
-            }
-        } catch (InterruptedIOException | InterruptedException e) {
-            LOG.debug("the scrub of the metadata has ended", e);
+            intact = scrub(this::throttle);
+        } finally {
+            Duration left = (intact ? period : shorter(period, RETRY)).minusNanos(System.nanoTime() - began);
+            delay = left.compareTo(SHORTEST_PAUSE) < 0 ? SHORTEST_PAUSE : left;
+        }
+        if (!intact) {
+            throw new JobException("the metadata are damaged, or could not all be read");
         }
     }
 
@@ -126,18 +138,5 @@ public final class MetadataScrubber implements Closeable, Measured {
 
     private static Duration shorter(Duration one, Duration other) {
         return one.compareTo(other) < 0 ? one : other;
-    }
-
-    /** A disk that hangs is not waited for. */
-    @Override
-    public void close() {
-        closing.countDown();
-        try {
-            if (thread.isAlive() && !thread.join(CLOSE_PATIENCE)) {
-                LOG.warn("the scrub of the metadata waits for a disk");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

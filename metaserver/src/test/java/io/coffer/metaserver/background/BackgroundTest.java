@@ -7,6 +7,7 @@ import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand.UpdateVolume;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -59,6 +60,7 @@ final class BackgroundTest {
             }
         };
         try (Background background = Background.start(
+                new Scheduler(System::nanoTime, time),
                 metadata,
                 cluster,
                 cluster.groups,

@@ -2,7 +2,9 @@ package io.coffer.metaserver.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VersionId;
+import io.coffer.common.job.Step;
 import io.coffer.common.lifecycle.LifecycleCodec;
 import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.lifecycle.LifecycleFilter;
@@ -131,6 +133,55 @@ final class LifecycleEngineTest {
             before = objects();
         }
         assertThat(objects()).isZero();
+    }
+
+    @Test
+    void theNextLeaderContinuesBehindTheLastCompleteKey() throws Exception {
+        put(2100);
+        time.advance(Duration.ofMillis(2 * DAY));
+        while (pages() < 2) {
+            assertThat(engine.cursor(partition.group()))
+                    .as("while the first page has removals left")
+                    .isEmpty();
+            engine.run();
+        }
+        String cursor = engine.cursor(partition.group());
+        assertThat(cursor)
+                .isEqualTo("%d %d %d 6b3030393938\n"
+                        .formatted(partition.id().value(), revision(), LifecycleDay.REAL.of(time.millis())));
+        metadata.given().object(bucket, "a", 1);
+
+        LifecycleEngine next = successor(cursor);
+
+        assertThat(metadata.calls(ObjectQuery.ListVersions.class)).hasSize(4);
+        assertThat(tally.looked()).as("the key before the cursor is skipped").isEqualTo(2000 + 1100);
+        assertThat(objects()).isEqualTo(1);
+        assertThat(next.cursor(partition.group())).isEmpty();
+    }
+
+    @Test
+    void aCursorOfOtherRulesIsIgnored() throws Exception {
+        put(3);
+        time.advance(Duration.ofMillis(2 * DAY));
+        successor("%d %d 0 7a\n".formatted(partition.id().value(), revision() + 1));
+        assertThat(objects()).isZero();
+    }
+
+    private long revision() {
+        return metadata.ask(GroupId.SYSTEM, new BucketQuery.GetBucketDocument(bucket.id(), DocumentKind.LIFECYCLE))
+                .revision();
+    }
+
+    /** Runs a whole pass of another engine. */
+    private LifecycleEngine successor(String cursor) throws Exception {
+        LifecycleEngine next = new LifecycleEngine(
+                new Calls(metadata, time, new Random(2)),
+                new LedGroups(List.of(partition.group()), group -> true),
+                LifecyclePace.DEFAULT,
+                tally);
+        next.resume(partition.group(), cursor);
+        while (next.run() == Step.Progress.MORE) {}
+        return next;
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.coffer.metaserver.background;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.id.UploadId;
+import io.coffer.common.job.Step;
 import io.coffer.common.lifecycle.LifecycleCodec;
 import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.lifecycle.LifecycleFilter;

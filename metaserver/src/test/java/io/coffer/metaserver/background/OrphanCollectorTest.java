@@ -14,6 +14,8 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.Step;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.cluster.HeldOrphans.Reason;
@@ -132,6 +134,32 @@ final class OrphanCollectorTest {
         assertThat(on(SECOND)).hasSize(2 * Limits.COMPARED_PER_STEP);
         assertThat(steps).isEqualTo(2 * 2 * 3 + 1);
         assertThat(pass()).as("with nothing to delete").isEqualTo(2 * 3 + 1);
+    }
+
+    @Test
+    void theNextLeaderContinuesBehindTheLastCompleteDisk() throws Exception {
+        committed(2);
+        orphan();
+        time.advance(Duration.ofHours(26));
+        while (collector.cursor(GroupId.SYSTEM).isEmpty()) {
+            collector.run();
+        }
+        assertThat(on(FIRST)).hasSize(2);
+        collector.run();
+        assertThat(collector.progress()).isEqualTo(new Job.Amount(1, 2));
+        String cursor = collector.cursor(GroupId.SYSTEM);
+        assertThat(cursor).isEqualTo("00000000-0000-0002-0000-000000000001");
+        ExtentId later = orphan();
+        time.advance(Duration.ofHours(26));
+
+        collector = collector();
+        collector.resume(GroupId.SYSTEM, cursor);
+        committed(2);
+        pass();
+
+        assertThat(on(FIRST)).contains(later);
+        assertThat(on(SECOND)).hasSize(4).doesNotContain(later);
+        assertThat(collector.cursor(GroupId.SYSTEM)).isEmpty();
     }
 
     @Test

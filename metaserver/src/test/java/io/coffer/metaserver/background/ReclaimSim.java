@@ -12,6 +12,7 @@ import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -353,8 +354,10 @@ final class ReclaimSim {
             try {
                 step.run();
             } catch (MetadataUnavailableException e) {
-                // as the loop does: it is tried again
-            } catch (RefusedException e) {
+                // as the scheduler does: it is tried again
+            } catch (InterruptedException | RuntimeException e) {
+                throw e;
+            } catch (Exception e) {
                 throw new AssertionError(e);
             }
         }

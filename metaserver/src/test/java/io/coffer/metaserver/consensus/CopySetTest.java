@@ -395,8 +395,8 @@ final class CopySetTest {
     @Test
     void theScrubGoesOnWhenACopyHangsOnReads() throws Exception {
         CountDownLatch answers = new CountDownLatch(1);
-        try (Running store = start(List.of("a", "b"));
-                MetadataScrubber scrubber = new MetadataScrubber(store.node())) {
+        try (Running store = start(List.of("a", "b"))) {
+            MetadataScrubber scrubber = new MetadataScrubber(store.node());
             store.awaitCopies(1);
             put(store.group(), "a", "one");
             String hung = GroupNames.nameOf(CLUSTER, DATA).toString();

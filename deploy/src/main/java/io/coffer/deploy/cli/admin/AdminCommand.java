@@ -58,6 +58,7 @@ public final class AdminCommand implements Callable<Integer> {
             NodeCommand.Metaservers.class,
             NodeCommand.Disks.class,
             OrphanCommand.class,
+            JobCommand.class,
             ProfileCommand.class,
             ProtectionCommand.class,
             TokenCommand.class,

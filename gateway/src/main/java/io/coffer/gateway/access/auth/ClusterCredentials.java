@@ -279,6 +279,15 @@ public final class ClusterCredentials implements CredentialSource {
 
     /** Asks what has changed, forgets that, and confirms the rest. Without an answer nothing is confirmed, and requests soon ask for themselves. */
     public void watch() {
+        try {
+            follow();
+        } catch (RefusedException | RequestException e) {
+            LOG.debug("the changes to identities cannot be read now", e);
+        }
+    }
+
+    /** The same, but a failure is thrown. */
+    public void follow() throws RefusedException, RequestException {
         long before = watches.get();
         watching.lock();
         try {
@@ -292,8 +301,6 @@ public final class ClusterCredentials implements CredentialSource {
                     followChanges();
                 }
             }
-        } catch (RefusedException | RequestException e) {
-            LOG.debug("no word of changes to identities", e);
         } finally {
             watching.unlock();
         }

@@ -1,6 +1,9 @@
 package io.coffer.gateway.access.federation;
 
 import io.coffer.common.id.AccountId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobException;
+import io.coffer.common.job.JobKind;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.OpenIdProvider;
 import io.coffer.common.metadata.identity.User;
@@ -11,12 +14,13 @@ import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.outbound.Outbound;
+import io.coffer.gateway.store.metadata.GatewayShare;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,12 +42,6 @@ public final class Federation {
 
     /** A token, and the account's provider that has signed it. */
     public record Vouched(IdToken token, OpenIdProvider provider) {}
-
-    /** Tells which users this gateway compares with the directory now. */
-    @FunctionalInterface
-    public interface Share {
-        LongPredicate get() throws RequestException;
-    }
 
     public Federation(Sources sources, Outbound outbound, Identities identities, AuditLog audit, InstantSource clock) {
         this.settings = sources.settings();
@@ -147,37 +145,34 @@ public final class Federation {
         }
     }
 
-    /** Compares the users with the directory from now on, if there is one. */
-    public AutoCloseable start(Share share) {
+    /** The job that compares this gateway's share of the users with the directory; empty if no directory is configured. */
+    public Optional<Job> job(GatewayShare.Source share) {
         if (settings.ldap().urls().isEmpty()) {
-            return () -> {};
+            return Optional.empty();
         }
-        Thread thread = Thread.ofVirtual().name("directory-watch").start(() -> {
-            try {
-                while (true) {
-                    Thread.sleep(settings.ldap().look());
-                    look(share);
-                }
-            } catch (InterruptedException e) {
-                // It was closed.
+        Job.Pass pass = () -> {
+            Optional<String> problem = look(share);
+            if (problem.isPresent()) {
+                throw new JobException(problem.get());
             }
-        });
-        return thread::interrupt;
+        };
+        return Optional.of(
+                Job.every(JobKind.DIRECTORY_SYNC, settings.ldap().look(), pass).abandonedAfter(Duration.ZERO));
     }
 
-    void look(Share share) {
+    /** Returns the reason if the comparison was not possible. */
+    Optional<String> look(GatewayShare.Source share) {
         try {
             if (entities.areOffered()) {
                 watch.look(users.account(settings.ldap().account()).id(), share.get());
             }
-        } catch (IOException e) {
-            LOG.warn("users can't be compared with the directory now: {}", e.getMessage());
-        } catch (RequestException e) {
-            LOG.warn(
-                    "users can't be compared with the directory now: {}",
-                    e.why().isEmpty() ? e.getMessage() : e.why());
-        } catch (RuntimeException e) {
-            LOG.error("comparing users with the directory failed", e);
+            return Optional.empty();
+        } catch (IOException | RequestException e) {
+            String why = e instanceof RequestException refused && !refused.why().isEmpty()
+                    ? refused.why()
+                    : String.valueOf(e.getMessage());
+            LOG.warn("users can't be compared with the directory now: {}", why);
+            return Optional.of(why);
         }
     }
 }

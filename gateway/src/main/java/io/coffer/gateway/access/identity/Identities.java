@@ -1,5 +1,7 @@
 package io.coffer.gateway.access.identity;
 
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
 import io.coffer.gateway.access.auth.ClusterCredentials;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.auth.SessionTokens;
@@ -13,8 +15,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The services through which every protocol manages identities. Thread-safe. */
 public record Identities(
@@ -29,8 +29,6 @@ public record Identities(
         ClusterCredentials credentials,
         SwitchSource switches,
         Shares shares) {
-    private static final Logger LOG = LoggerFactory.getLogger(Identities.class);
-
     public static Identities of(
             MetadataService metadata,
             ClusterCredentials credentials,
@@ -68,28 +66,11 @@ public record Identities(
         return Caller.of(signer, request.peer(), request.nowMillis());
     }
 
-    /** From now on follows the changes to identities, and stores the last uses of keys. */
-    public AutoCloseable start() {
-        List<Thread> threads = List.of(
-                repeat("identity-watch", ClusterCredentials.WATCH_EVERY, credentials::watch),
-                repeat("key-uses", KeyUses.STORE_EVERY, uses::store));
-        return () -> threads.forEach(Thread::interrupt);
-    }
-
-    private static Thread repeat(String name, Duration pause, Runnable step) {
-        return Thread.ofVirtual().name(name).start(() -> {
-            try {
-                while (true) {
-                    Thread.sleep(pause);
-                    try {
-                        step.run();
-                    } catch (RuntimeException e) {
-                        LOG.warn("{} failed, and goes on", name, e);
-                    }
-                }
-            } catch (InterruptedException e) {
-                // Closed.
-            }
-        });
+    /** The jobs that follow changes to identities and store the last uses of keys. Every process that checks signatures runs them. */
+    public List<Job> jobs() {
+        return List.of(
+                Job.every(JobKind.IDENTITY_WATCH, ClusterCredentials.WATCH_EVERY, credentials::follow)
+                        .abandonedAfter(Duration.ZERO),
+                Job.every(JobKind.KEY_USAGE, KeyUses.STORE_EVERY, uses::store).abandonedAfter(Duration.ZERO));
     }
 }

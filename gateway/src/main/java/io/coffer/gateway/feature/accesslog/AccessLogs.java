@@ -1,8 +1,10 @@
 package io.coffer.gateway.feature.accesslog;
 
 import io.coffer.common.concurrent.NamedThreads;
-import io.coffer.common.id.NodeId;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
@@ -16,7 +18,6 @@ import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.core.xml.BucketLoggingStatus;
 import io.coffer.gateway.store.metadata.BucketDocuments;
-import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.object.BucketService;
@@ -153,18 +154,16 @@ public final class AccessLogs implements AccessLog, Measured {
      *
      * @param home where the directory for lines that have to wait is made
      */
-    public AutoCloseable start(FileSystem home, ClusterMapCache maps, NodeId self) {
+    public AutoCloseable start(Scheduler scheduler, FileSystem home, GatewayShare.Source share) {
         open(home);
         // Platform threads, because they read and delete files of the spool, whose disk may hang.
         ExecutorService shippers = Executors.newFixedThreadPool(AT_A_TIME, new NamedThreads("access-log"));
-        // A platform thread, because a gateway that is busy with requests keeps virtual threads waiting.
-        Thread ticker = Thread.ofPlatform().name("access-logs").daemon().start(() -> tickUntilInterrupted(shippers));
-        Thread sweeper = Thread.ofVirtual().start(() -> sweeper().run(() -> GatewayShare.of(maps.get(), self)));
+        Scheduler.Running jobs = scheduler.start(
+                Job.every(JobKind.ACCESS_LOG_DELIVERY, TICK, () -> tick(shippers, false)),
+                sweeper().job(share));
         return () -> {
-            sweeper.interrupt();
-            ticker.interrupt();
             try {
-                ticker.join();
+                jobs.close();
                 long end = System.nanoTime() + LAST_CHANCE.toNanos();
                 while (!streams.isEmpty() && end - System.nanoTime() > 0) {
                     tick(shippers, true);
@@ -207,21 +206,6 @@ public final class AccessLogs implements AccessLog, Measured {
 
     LogSweeper sweeper() {
         return new LogSweeper(parts.buckets(), configurations, ledger, parts.clock());
-    }
-
-    private void tickUntilInterrupted(Executor shippers) {
-        try {
-            while (true) {
-                Thread.sleep(TICK);
-                try {
-                    tick(shippers, false);
-                } catch (RuntimeException e) {
-                    LOG.error("access logs could not be sent on", e);
-                }
-            }
-        } catch (InterruptedException e) {
-            // The gateway stops.
-        }
     }
 
     /** @param last whether the gateway stops, so that objects are completed before they are due */

@@ -1,12 +1,14 @@
 package io.coffer.gateway.feature.accesslog;
 
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketsReply;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.object.BucketService;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,20 +25,12 @@ final class LogSweeper {
     /** A pause is this many times as long as the round before it, so that many buckets make rounds rarer instead of the load higher. */
     private static final int PAUSE_FACTOR = 50;
 
-    private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
-
     private static final int PAGE = 1000;
 
     private final BucketService buckets;
     private final LogConfigurations configurations;
     private final LogLedger ledger;
     private final InstantSource clock;
-
-    /** Tells by the id of a bucket whether this gateway looks after it. */
-    @FunctionalInterface
-    interface Share {
-        LongPredicate now() throws RequestException;
-    }
 
     LogSweeper(BucketService buckets, LogConfigurations configurations, LogLedger ledger, InstantSource clock) {
         this.buckets = buckets;
@@ -45,24 +39,12 @@ final class LogSweeper {
         this.clock = clock;
     }
 
-    /** Makes rounds until the thread is interrupted. */
-    void run(Share share) {
-        try {
-            for (long pause = GRACE.toMillis(); ; ) {
-                Thread.sleep(pause);
-                long start = System.nanoTime();
-                try {
-                    round(share.now());
-                    long took = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-                    pause = Math.clamp(PAUSE_FACTOR * took, SHORTEST_PAUSE.toMillis(), LONGEST_PAUSE.toMillis());
-                } catch (RequestException | RuntimeException e) {
-                    LOG.debug("overdue access logs cannot be looked for now", e);
-                    pause = SHORTEST_PAUSE.toMillis();
-                }
-            }
-        } catch (InterruptedException e) {
-            // The gateway stops.
-        }
+    /** The rounds over this gateway's share of the buckets. */
+    Job job(GatewayShare.Source share) {
+        return Job.every(JobKind.ACCESS_LOG_SWEEP, SHORTEST_PAUSE, () -> round(share.get()))
+                .firstAfter(GRACE)
+                .resting(PAUSE_FACTOR)
+                .abandonedAfter(Duration.ZERO);
     }
 
     void round(LongPredicate isMine) throws RequestException {

@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.delivery;
 
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Bucket;
@@ -10,12 +12,9 @@ import io.coffer.gateway.feature.delivery.cache.Purges;
 import io.coffer.gateway.store.metadata.MetadataService;
 import io.coffer.gateway.store.metadata.Refusals;
 import java.time.Duration;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The orders to empty the caches, which are a named value of the cluster. Thread-safe. */
 public final class PurgeOrders {
-    private static final Logger LOG = LoggerFactory.getLogger(PurgeOrders.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final NamedValue<Purges, RequestException> orders;
@@ -41,28 +40,8 @@ public final class PurgeOrders {
         }
     }
 
-    /** Does that every second from now on. Closing the result closes the cache too. */
-    public AutoCloseable follow(ObjectCache cache) {
-        Thread follower = Thread.ofVirtual().name("delivery-purges").start(() -> {
-            try {
-                while (true) {
-                    Thread.sleep(INTERVAL);
-                    try {
-                        applyTo(cache);
-                    } catch (RequestException e) {
-                        LOG.debug("the purges cannot be read now", e);
-                    } catch (RuntimeException e) {
-                        LOG.error("the purges cannot be applied", e);
-                    }
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        });
-        return () -> {
-            follower.interrupt();
-            follower.join();
-            cache.close();
-        };
+    /** Does that every second. */
+    public Job job(ObjectCache cache) {
+        return Job.every(JobKind.CACHE_PURGE, INTERVAL, () -> applyTo(cache));
     }
 }

@@ -1,5 +1,7 @@
 package io.coffer.gateway.feature.domain;
 
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.HostMatch;
@@ -21,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The domains that are in force in this gateway. Requests and handshakes only read memory; a thread looks for changes each second, and what
+ * The domains that are in force in this gateway. Requests and handshakes only read memory; a job looks for changes each second, and what
  * was seen last stays in force while the metadata don't answer. A domain that the configuration claims for the store is left out, with its
  * certificate. Thread-safe.
  */
@@ -51,20 +53,10 @@ public final class DomainWatch {
         this.configured = configured;
     }
 
-    /** Looks now, so that no domain is taken for a host of S3 after a start, and then again and again until it is closed. */
-    public AutoCloseable start() {
+    /** Loads the domains now, so that none is mistaken for an S3 host after a start, and returns the job that follows their changes. */
+    public Job loadAndFollow() {
         look();
-        Thread thread = Thread.ofVirtual().name("domain-watch").start(() -> {
-            try {
-                while (true) {
-                    Thread.sleep(INTERVAL);
-                    look();
-                }
-            } catch (InterruptedException e) {
-                // It was closed.
-            }
-        });
-        return thread::interrupt;
+        return Job.every(JobKind.DOMAIN_WATCH, INTERVAL, this::load).abandonedAfter(Duration.ZERO);
     }
 
     /** What each domain stands for, by its name. */
@@ -87,6 +79,16 @@ public final class DomainWatch {
 
     /** Takes over what is stored now, the switches that describe host names too. What fails is tried again at the next look. */
     void look() {
+        try {
+            load();
+        } catch (RequestException e) {
+            LOG.debug("can't look at the domains: {}", e.getMessage());
+        } catch (RuntimeException e) {
+            LOG.error("can't take over the domains", e);
+        }
+    }
+
+    private void load() throws RequestException {
         looking.lock();
         try {
             HostNames names = configured.refreshed();
@@ -100,10 +102,6 @@ public final class DomainWatch {
                 revision = stored.revision();
                 reserved = names;
             }
-        } catch (RequestException e) {
-            LOG.debug("can't look at the domains: {}", e.getMessage());
-        } catch (RuntimeException e) {
-            LOG.error("can't take over the domains", e);
         } finally {
             looking.unlock();
         }

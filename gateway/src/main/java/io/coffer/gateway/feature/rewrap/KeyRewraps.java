@@ -1,6 +1,7 @@
 package io.coffer.gateway.feature.rewrap;
 
 import io.coffer.common.id.NodeId;
+import io.coffer.common.job.Job;
 import io.coffer.common.metadata.encryption.KeyRewrap;
 import io.coffer.common.metadata.encryption.MasterKey;
 import io.coffer.common.time.Ticker;
@@ -111,12 +112,11 @@ public final class KeyRewraps {
     }
 
     /**
-     * Does what is asked here or elsewhere from now on, until it is closed.
+     * The job that does the rewraps which were requested at any gateway.
      *
-     * @param self who takes up again what it did before it was started anew
+     * @param self the driver's id, by which a restarted process finds its own rewraps
      */
-    public Rewrapper start(NodeId self) {
-        return Rewrapper.start(
-                parts, document, new Rewrapper.Self(self.value(), asked, scanned, renewed), Ticker.SYSTEM);
+    public Job job(NodeId self) {
+        return Rewrapper.job(parts, document, new Rewrapper.Self(self.value(), asked, scanned, renewed), Ticker.SYSTEM);
     }
 }

@@ -1,6 +1,10 @@
 package io.coffer.gateway.feature.rewrap;
 
 import io.coffer.common.id.GroupId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobException;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Step;
 import io.coffer.common.metadata.Query;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.encryption.GroupRewrap;
@@ -13,40 +17,39 @@ import io.coffer.gateway.store.kms.KeyStoreException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Does rewraps, one at a time, on a thread of its own: those that it began to do, those that nobody does, and those whose driver is silent.
- * Two at work on one harm nobody, because seals are replaced by compare and set; but the one that finds the other's note in the document
- * leaves it to that one.
+ * Drives rewraps, one at a time: its own, those without a driver, and those whose driver has been silent for the length of the lease. Two
+ * drivers of one rewrap do no harm, because seals are replaced by compare-and-set, and the one that finds the other's note gives up.
  *
- * <p>How far it is is noted after what was done, so that a successor does some of it again. A group is finished when a whole pass has
- * found nothing and nothing was moved meanwhile, and then for good: its fence lets nothing in any more.
+ * <p>The position is stored after the work, so a successor repeats a little. A group is finished when a whole pass has found nothing and
+ * nothing was moved meanwhile. It stays finished, because its fence admits no old seals. Used by the job's thread.
  */
-public final class Rewrapper implements AutoCloseable {
+final class Rewrapper implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(Rewrapper.class);
 
     private final KeyRewraps.Parts parts;
     private final RewrapDocument document;
     private final Self self;
     private final Ticker ticker;
-    private final Thread thread;
 
     /** What others' rewraps were last seen to be at. */
     private final Map<UUID, Seen> seen = new HashMap<>();
 
-    private volatile boolean closed;
+    private @Nullable Drive drive;
+
+    /** Before the next step. */
+    private Duration delay = Duration.ZERO;
 
     /**
      * Who it is.
@@ -71,65 +74,74 @@ public final class Rewrapper implements AutoCloseable {
         this.document = document;
         this.self = self;
         this.ticker = ticker;
-        this.thread = Thread.ofVirtual().name("key-rewrap").unstarted(this::run);
     }
 
-    static Rewrapper start(KeyRewraps.Parts parts, RewrapDocument document, Self self, Ticker ticker) {
+    /** The job rests at least as long as it works. */
+    static Job job(KeyRewraps.Parts parts, RewrapDocument document, Self self, Ticker ticker) {
         Rewrapper rewrapper = new Rewrapper(parts, document, self, ticker);
-        rewrapper.thread.start();
-        return rewrapper;
+        return Job.of(JobKind.REWRAP, rewrapper, () -> rewrapper.delay, () -> Limits.LOOK_PERIOD)
+                .limitedTo(parts.rowsPerSecond(), self.scanned::sum)
+                .resting(1)
+                .wokenBy(self.asked)
+                .reporting(() -> rewrapper.drive == null ? Job.Amount.UNKNOWN : progress(rewrapper.drive.rewrap));
     }
 
-    /** What was done is noted or done again by who goes on. */
+    /** An estimate: each group needs at least two passes, and a group that was not begun is as large as the average. */
+    private static Job.Amount progress(KeyRewrap rewrap) {
+        long done = 0;
+        long total = 0;
+        int begun = 0;
+        for (GroupRewrap group : rewrap.groups()) {
+            if (group.pass() > 0) {
+                long all = group.rows() * Math.max(2, group.pass());
+                done += group.clean()
+                        ? all
+                        : group.rows() * (group.pass() - 1) + Math.min(group.scanned(), group.rows());
+                total += all;
+                begun++;
+            }
+        }
+        return new Job.Amount(done, begun == 0 ? 0 : total * rewrap.groups().size() / begun);
+    }
+
     @Override
-    public void close() {
-        closed = true;
-        thread.interrupt();
+    public Progress run() throws RequestException, JobException, InterruptedException {
+        delay = Duration.ZERO;
+        Drive current = drive;
+        drive = null; // After a failure the stored rewrap is read again.
+        Optional<KeyRewrap> next = current == null ? look() : Optional.of(current.rewrap);
+        if (next.isEmpty()) {
+            return Progress.DONE;
+        }
+        UUID key = next.get().key();
         try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void run() {
-        while (!closed) {
-            try {
-                look();
-                if (self.asked.tryAcquire(Limits.LOOK_PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
-                    self.asked.drainPermits();
-                }
-            } catch (InterruptedException e) {
-                return;
-            } catch (RequestException e) {
-                LOG.debug("can't look for keys to rewrap: {}", e.getMessage());
-                pause();
-            } catch (RuntimeException e) {
-                LOG.error("rewrapping failed", e);
-                pause();
+            if (current == null) {
+                current = new Drive(next.get());
+                LOG.info(
+                        "data keys that versions before {} of key {} wrapped are wrapped anew",
+                        next.get().below(),
+                        key);
             }
-        }
-    }
-
-    private void pause() {
-        try {
-            Thread.sleep(Limits.RETRY_PAUSE);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void look() throws RequestException, InterruptedException {
-        Set<UUID> running = new HashSet<>();
-        for (KeyRewrap rewrap : document.read()) {
-            if (rewrap.isRunning()) {
-                running.add(rewrap.key());
-                if (isForMe(rewrap)) {
-                    drive(rewrap);
-                }
+            Optional<String> obstacle = current.advance();
+            drive = current.rewrap.isRunning() ? current : null;
+            if (obstacle.isPresent()) {
+                throw new JobException(obstacle.get());
             }
+        } catch (LostException e) {
+            LOG.info("the rewrap of key {} is done elsewhere", key);
+        } catch (KeyStoreException e) {
+            LOG.warn("the rewrap of key {} can't be noted: {}", key, e.getMessage());
+            throw new JobException(String.valueOf(e.getMessage()));
         }
-        seen.keySet().retainAll(running);
+        return Progress.MORE;
+    }
+
+    /** The first rewrap that this process should drive. */
+    private Optional<KeyRewrap> look() throws RequestException {
+        List<KeyRewrap> running =
+                document.read().stream().filter(KeyRewrap::isRunning).toList();
+        seen.keySet().retainAll(running.stream().map(KeyRewrap::key).toList());
+        return running.stream().filter(this::isForMe).findFirst();
     }
 
     private boolean isForMe(KeyRewrap rewrap) {
@@ -145,22 +157,6 @@ public final class Rewrapper implements AutoCloseable {
         return ticker.nanos() - last.nanos > Limits.LEASE.toNanos();
     }
 
-    private void drive(KeyRewrap rewrap) throws RequestException, InterruptedException {
-        try {
-            Drive drive = new Drive(rewrap);
-            LOG.info(
-                    "data keys that versions before {} of key {} wrapped are wrapped anew",
-                    rewrap.below(),
-                    rewrap.key());
-            drive.run();
-        } catch (LostException e) {
-            LOG.info("the rewrap of key {} is done elsewhere", rewrap.key());
-        } catch (KeyStoreException e) {
-            LOG.warn("the rewrap of key {} can't be noted: {}", rewrap.key(), e.getMessage());
-            Thread.sleep(Limits.RETRY_PAUSE);
-        }
-    }
-
     /** One rewrap, from where it is to its end, or until somebody else does it. */
     private final class Drive {
         private KeyRewrap rewrap;
@@ -169,36 +165,44 @@ public final class Rewrapper implements AutoCloseable {
         /** Whether every gateway knows the newest version, so that groups that come now need no pass. */
         private boolean settled;
 
+        /** The time to wait before the work continues. */
+        private Duration restLeft = Duration.ZERO;
+
         /** Takes it over. */
         Drive(KeyRewrap found) throws RequestException, KeyStoreException, LostException {
             this.rewrap = found;
             note();
         }
 
-        void run() throws RequestException, KeyStoreException, LostException, InterruptedException {
-            while (rewrap.isRunning() && !closed) {
-                try {
-                    MasterKey key = parts.keys().find(rewrap.key());
-                    GroupRewrap group = next();
-                    if (group == null && !settled) {
-                        rest(Limits.SETTLING);
-                        settled = true;
-                    } else if (group == null) {
-                        parts.keys().noteNeeded(rewrap.key(), rewrap.below());
-                        end(KeyRewrap.State.DONE, "");
-                    } else {
-                        step(key, group);
-                    }
-                } catch (RefusedException e) {
-                    retry(String.valueOf(e.getMessage()));
-                } catch (RequestException e) {
-                    if (e.error() == RequestError.KMS_DISABLED || e.error() == RequestError.KMS_NOT_FOUND) {
-                        end(KeyRewrap.State.STOPPED, String.valueOf(e.getMessage()));
-                    } else if (!closed) {
-                        retry(e.error().code() + ": " + e.getMessage());
-                    }
+        /** Does one page or one slice of a rest. Returns the obstacle if there is one. */
+        Optional<String> advance() throws RequestException, KeyStoreException, LostException, InterruptedException {
+            if (restLeft.isPositive()) {
+                rest();
+                return Optional.empty();
+            }
+            rewrap = rewrap.with(KeyRewrap.State.RUNNING, "");
+            try {
+                MasterKey key = parts.keys().find(rewrap.key());
+                GroupRewrap group = next();
+                if (group == null && !settled) {
+                    restLeft = Limits.SETTLING;
+                    settled = true;
+                } else if (group == null) {
+                    parts.keys().noteNeeded(rewrap.key(), rewrap.below());
+                    end(KeyRewrap.State.DONE, "");
+                } else {
+                    step(key, group);
+                }
+            } catch (RefusedException e) {
+                return retry(String.valueOf(e.getMessage()));
+            } catch (RequestException e) {
+                if (e.error() == RequestError.KMS_DISABLED || e.error() == RequestError.KMS_NOT_FOUND) {
+                    end(KeyRewrap.State.STOPPED, String.valueOf(e.getMessage()));
+                } else {
+                    return retry(e.error().code() + ": " + e.getMessage());
                 }
             }
+            return Optional.empty();
         }
 
         private void end(KeyRewrap.State state, String why) throws RequestException, KeyStoreException, LostException {
@@ -207,12 +211,15 @@ public final class Rewrapper implements AutoCloseable {
             LOG.info("the rewrap of key {} is over: {} seals replaced {}", rewrap.key(), rewrap.renewed(), why);
         }
 
-        /** What hinders it may pass: a group without a leader, a root key that isn't reached. */
-        private void retry(String why) throws InterruptedException, KeyStoreException, LostException {
+        /** The obstacle may be temporary, such as a group without a leader or an unreachable root key. */
+        private Optional<String> retry(String why) throws InterruptedException {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
             LOG.warn("the rewrap of key {} doesn't get on: {}", rewrap.key(), why);
             rewrap = rewrap.with(KeyRewrap.State.RUNNING, why);
-            rest(Limits.RETRY_PAUSE);
-            rewrap = rewrap.with(KeyRewrap.State.RUNNING, "");
+            restLeft = Limits.RETRY_PAUSE;
+            return Optional.of(why);
         }
 
         /** The first group that isn't finished, those included that came meanwhile; null when all are. */
@@ -238,7 +245,6 @@ public final class Rewrapper implements AutoCloseable {
 
         private void step(MasterKey key, GroupRewrap at)
                 throws RequestException, RefusedException, KeyStoreException, LostException, InterruptedException {
-            long start = ticker.nanos();
             int rows = Math.clamp(parts.rowsPerSecond() / Limits.PAGES_PER_SECOND, 1, Query.MAX_PAGE);
             GroupPass pass = new GroupPass(parts, key, rewrap.below(), at.group());
             GroupRewrap now;
@@ -263,28 +269,19 @@ public final class Rewrapper implements AutoCloseable {
                 note();
             }
             if (ended && now.fruitless() > 0) {
-                rest(Limits.FRUITLESS_PAUSE);
+                restLeft = Limits.FRUITLESS_PAUSE;
             }
-            throttle(pass.scanned(), ticker.nanos() - start);
         }
 
-        /** At most so many rows a second, and at least as much rest as work. */
-        private void throttle(long scanned, long tookNanos) throws InterruptedException {
-            long dueNanos = scanned * Duration.ofSeconds(1).toNanos() / parts.rowsPerSecond();
-            TimeUnit.NANOSECONDS.sleep(Math.max(dueNanos - tookNanos, tookNanos));
-        }
-
-        /** Waits, alive to the others. */
-        private void rest(Duration whole) throws InterruptedException, KeyStoreException, LostException {
-            long slice = Math.min(whole.toNanos(), Limits.NOTE_PERIOD.toNanos());
-            for (long left = whole.toNanos(); left > 0; left -= slice) {
-                try {
-                    note();
-                } catch (RequestException e) {
-                    LOG.debug("the rewrap of key {} can't be noted now: {}", rewrap.key(), e.getMessage());
-                }
-                TimeUnit.NANOSECONDS.sleep(Math.min(left, slice));
+        /** Renews the lease, and delays the next step by one slice of the rest. */
+        private void rest() throws KeyStoreException, LostException {
+            try {
+                note();
+            } catch (RequestException e) {
+                LOG.debug("the rewrap of key {} can't be noted now: {}", rewrap.key(), e.getMessage());
             }
+            delay = restLeft.compareTo(Limits.NOTE_PERIOD) < 0 ? restLeft : Limits.NOTE_PERIOD;
+            restLeft = restLeft.minus(delay);
         }
 
         private void note() throws RequestException, KeyStoreException, LostException {

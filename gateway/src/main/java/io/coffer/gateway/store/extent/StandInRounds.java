@@ -6,7 +6,11 @@ import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
-import io.coffer.common.id.NodeId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobException;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.Scheduler;
+import io.coffer.common.job.Step;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.standin.ListStandIns;
@@ -15,21 +19,24 @@ import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.GatewayShare;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
- * Goes through the stand-ins of all bucket groups again and again, on a thread of its own, and has this gateway's share of them coded. The
- * gateways that are up divide the stand-ins by their ids.
+ * Erasure-codes this gateway's share of the temporarily replicated extents, one page of one bucket group in each step. Coded extents leave
+ * the list, so a round needs no stored cursor.
  */
-public final class StandInRounds implements AutoCloseable {
+public final class StandInRounds {
     private static final Logger LOG = LoggerFactory.getLogger(StandInRounds.class);
 
     private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(3);
@@ -38,70 +45,68 @@ public final class StandInRounds implements AutoCloseable {
     /** Enough to overlap the syncs and round trips, and few beside the requests of clients. */
     private static final int AT_A_TIME = 4;
 
-    private final NodeId self;
+    private final GatewayShare.Source share;
     private final MetadataService metadata;
     private final ClusterMapCache maps;
     private final StandInCoder coder;
     private final Semaphore free = new Semaphore(AT_A_TIME);
     private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
     private final LongAdder coded = new LongAdder();
-    private volatile boolean closed;
 
-    private StandInRounds(NodeId self, MetadataService metadata, ClusterMapCache maps, StandInCoder coder) {
-        this.self = self;
+    /** The last failure of this round. It is thrown at the end, so that one extent or group holds up no other. */
+    private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
+
+    /** The groups that this round has not finished, and its position in the first. Used by the job's thread. */
+    private final Deque<GroupId> groups = new ArrayDeque<>();
+
+    private @Nullable ExtentId after;
+
+    private StandInRounds(
+            GatewayShare.Source share, MetadataService metadata, ClusterMapCache maps, StandInCoder coder) {
+        this.share = share;
         this.metadata = metadata;
         this.maps = maps;
         this.coder = coder;
     }
 
-    public static StandInRounds start(NodeId self, MetadataService metadata, ClusterMapCache maps, StandInCoder coder) {
-        StandInRounds rounds = new StandInRounds(self, metadata, maps, coder);
-        rounds.workers.execute(rounds::run);
-        return rounds;
+    /** Closing the result interrupts the extents that are being coded. */
+    public static Scheduler.Running start(
+            Scheduler scheduler,
+            GatewayShare.Source share,
+            MetadataService metadata,
+            ClusterMapCache maps,
+            StandInCoder coder) {
+        StandInRounds rounds = new StandInRounds(share, metadata, maps, coder);
+        Scheduler.Running job =
+                scheduler.start(Job.of(JobKind.ERASURE_CODING, rounds::step, Duration.ZERO, BETWEEN_ROUNDS)
+                        .firstAfter(BETWEEN_ROUNDS)
+                        .reporting(() -> new Job.Amount(rounds.coded.sum(), 0)));
+        return () -> {
+            job.close();
+            rounds.workers.shutdownNow();
+            rounds.workers.close();
+        };
     }
 
-    private void run() {
-        try {
-            while (!closed) {
-                Thread.sleep(BETWEEN_ROUNDS);
-                attempt(this::round);
-                long count = coded.sumThenReset();
-                if (count > 0) {
-                    LOG.info("{} extents that were kept as copies are erasure-coded now", count);
-                }
+    private Step.Progress step() throws Exception {
+        if (groups.isEmpty()) {
+            ClusterMap map = maps.get();
+            if (map.volumes().values().stream().anyMatch(volume -> isHealthyCode(map, volume))) {
+                groups.addAll(map.bucketGroups());
             }
-        } catch (InterruptedException e) {
-            // It was closed.
         }
-    }
-
-    @FunctionalInterface
-    private interface Job {
-        void run() throws RequestException, RefusedException, InterruptedException;
-    }
-
-    private void attempt(Job job) {
-        try {
-            job.run();
-        } catch (RequestException | RefusedException e) {
-            LOG.debug("stand-ins can't be coded now: {}", e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (RuntimeException e) {
-            LOG.atLevel(closed ? Level.DEBUG : Level.ERROR).setCause(e).log("coding of stand-ins failed");
+        if (!groups.isEmpty()) {
+            try {
+                after = page(groups.getFirst());
+            } catch (RequestException | RefusedException | RuntimeException e) {
+                failure.set(e);
+                after = null;
+            }
+            if (after == null) {
+                groups.removeFirst();
+            }
         }
-    }
-
-    private void round() throws RequestException, InterruptedException {
-        ClusterMap map = maps.get();
-        if (map.volumes().values().stream().noneMatch(volume -> isHealthyCode(map, volume))) {
-            return;
-        }
-        for (GroupId group : map.bucketGroups()) {
-            attempt(() -> round(group));
-        }
-        free.acquire(AT_A_TIME);
-        free.release(AT_A_TIME);
+        return groups.isEmpty() ? endRound() : Step.Progress.MORE;
     }
 
     private static boolean isHealthyCode(ClusterMap map, Volume volume) {
@@ -109,40 +114,44 @@ public final class StandInRounds implements AutoCloseable {
                 && Exposure.of(map, volume).missing() == 0;
     }
 
-    private void round(GroupId group) throws RequestException, RefusedException, InterruptedException {
-        ExtentId after = null;
-        while (true) {
-            List<ExtentSlice> page =
-                    metadata.query(group, new ListStandIns(after, PAGE)).extents();
-            LongPredicate isMine = GatewayShare.of(maps.get(), self);
-            for (ExtentSlice standIn : page) {
-                if (isMine.test(standIn.extent().low())) {
-                    begin(standIn);
-                }
+    /** Returns the position of the next page; null after the last. */
+    private @Nullable ExtentId page(GroupId group) throws RequestException, RefusedException, InterruptedException {
+        List<ExtentSlice> page =
+                metadata.query(group, new ListStandIns(after, PAGE)).extents();
+        LongPredicate isMine = share.get();
+        for (ExtentSlice standIn : page) {
+            if (isMine.test(standIn.extent().low())) {
+                begin(standIn);
             }
-            if (page.size() < PAGE) {
-                return;
-            }
-            after = page.getLast().extent();
         }
+        return page.size() < PAGE ? null : page.getLast().extent();
     }
 
     private void begin(ExtentSlice standIn) throws InterruptedException {
         free.acquire();
         workers.execute(() -> {
             try {
-                attempt(() -> coded.add(coder.code(standIn) ? 1 : 0));
+                coded.add(coder.code(standIn) ? 1 : 0);
+            } catch (Exception e) {
+                // A bug is not hidden by a later, expected failure.
+                failure.updateAndGet(known -> known instanceof RuntimeException ? known : e);
             } finally {
                 free.release();
             }
         });
     }
 
-    /** Gives up what is under way. */
-    @Override
-    public void close() {
-        closed = true;
-        workers.shutdownNow();
-        workers.close();
+    private Step.Progress endRound() throws Exception {
+        free.acquire(AT_A_TIME);
+        free.release(AT_A_TIME);
+        long count = coded.sumThenReset();
+        if (count > 0) {
+            LOG.info("{} extents that were kept as copies are erasure-coded now", count);
+        }
+        Exception failed = failure.getAndSet(null);
+        if (failed != null) {
+            throw failed instanceof RuntimeException ? failed : new JobException(String.valueOf(failed.getMessage()));
+        }
+        return Step.Progress.DONE;
     }
 }

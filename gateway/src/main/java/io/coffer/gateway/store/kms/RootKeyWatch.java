@@ -1,5 +1,8 @@
 package io.coffer.gateway.store.kms;
 
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobException;
+import io.coffer.common.job.JobKind;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.common.time.Ticker;
@@ -13,9 +16,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Looks after the root keys. A process that has unwrapped the key store's keys needs no root key until it is started again, so that one which was
- * lost in the meantime would be noticed when nothing can be read any more. One thread of its own looks; the rest is thread-safe.
+ * lost in the meantime would be noticed when nothing can be read any more. Only its job looks; the rest is thread-safe.
  */
-public final class RootKeyWatch implements AutoCloseable, Measured {
+public final class RootKeyWatch implements Measured {
     private static final Logger LOG = LoggerFactory.getLogger(RootKeyWatch.class);
 
     private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
@@ -28,10 +31,12 @@ public final class RootKeyWatch implements AutoCloseable, Measured {
     private final MetricSet metrics = new MetricSet();
     private final List<RootKey> keys;
     private final Ticker ticker;
-    private final Thread thread;
 
     /** What was said last of a key; only the looking thread uses it. */
     private final Map<String, String> said = new HashMap<>();
+
+    /** Before the next look; only the looking thread uses it. */
+    private Duration delay = SHORTEST_PAUSE;
 
     private volatile Seen seen = new Seen(true, null, 0);
 
@@ -41,7 +46,6 @@ public final class RootKeyWatch implements AutoCloseable, Measured {
     public RootKeyWatch(RootKeys roots, Ticker ticker) {
         this.keys = roots.keys();
         this.ticker = ticker;
-        this.thread = Thread.ofVirtual().name("root-key-watch").unstarted(this::run);
         metrics.gauge(
                 "coffer.root.key.usable",
                 "1 if the root key was usable at the last check, else 0",
@@ -52,20 +56,17 @@ public final class RootKeyWatch implements AutoCloseable, Measured {
                 this::tokenSeconds);
     }
 
-    /** Looks now, and again and again until it is closed. */
-    public RootKeyWatch start() {
-        thread.start();
-        return this;
-    }
-
-    private void run() {
-        try {
-            while (true) {
-                Thread.sleep(look());
+    /** Looks at once, and then as often as the keys need it. */
+    public Job job() {
+        Job.Pass pass = () -> {
+            delay = look();
+            if (!isUsable()) {
+                throw new JobException("a root key cannot be used; the log says why");
             }
-        } catch (InterruptedException e) {
-            // Closed.
-        }
+        };
+        return Job.every(JobKind.ROOT_KEY_WATCH, () -> delay, pass)
+                .firstAfter(Duration.ZERO)
+                .abandonedAfter(Duration.ZERO);
     }
 
     /** Returns after which time to look again. */
@@ -130,10 +131,5 @@ public final class RootKeyWatch implements AutoCloseable, Measured {
     @Override
     public MetricSet metrics() {
         return metrics;
-    }
-
-    @Override
-    public void close() {
-        thread.interrupt();
     }
 }

@@ -3,12 +3,19 @@ package io.coffer.gateway.store.metadata;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
+import io.coffer.gateway.core.error.RequestException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongPredicate;
 
 /** Divides background work among the gateways that are up. */
 public final class GatewayShare {
+    /** Gives the share of this gateway, which changes as gateways come and go. */
+    @FunctionalInterface
+    public interface Source {
+        LongPredicate get() throws RequestException;
+    }
+
     private GatewayShare() {}
 
     /** Tells by the hash of a piece of work whether it is this gateway's. A store of one process has no gateway on its map, and all work is its own. */

@@ -5,8 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.time.Ticker;
+import io.coffer.common.time.WallClock;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.host.HostMatch;
 import io.coffer.gateway.core.host.Hosts;
@@ -68,7 +71,7 @@ final class AdminDomainsTest extends AdminFixture {
     @Test
     void aDomainComesIntoForceInEveryGatewayAndGoesAgain() throws Exception {
         DomainWatch other = otherGateway();
-        try (AutoCloseable watching = other.start()) {
+        try (AutoCloseable watching = new Scheduler(Ticker.SYSTEM, WallClock.SYSTEM).start(other.loadAndFollow())) {
             JsonNode added =
                     ok("POST", "/v1/domains", json("name", " WWW.Example.org. ", "bucket", "site", "kind", "Delivery"));
             assertThat(added.get("name").asString()).isEqualTo(WWW);
@@ -109,7 +112,7 @@ final class AdminDomainsTest extends AdminFixture {
         TestCertificate certificate = TestCertificate.of(clock.instant(), WWW);
         assertThat(put(certificate.chain(), certificate.key()).status()).isEqualTo(200);
         DomainWatch configuredLater = otherGateway("example.org");
-        configuredLater.start().close();
+        configuredLater.loadAndFollow();
         assertThat(configuredLater.hosts()).isEmpty();
         assertThat(configuredLater.certificates()).isEmpty();
     }
@@ -122,7 +125,7 @@ final class AdminDomainsTest extends AdminFixture {
         assertThat(bad.text()).contains("in place of *");
         ok("PATCH", "/v1/profile", "{\"switches\": {\"website.hosts\": \"{bucket}.example.org\"}}");
         refused(add("docs.example.org"), 409, "DomainTaken");
-        domains.watch().start().close();
+        domains.watch().loadAndFollow();
         assertThat(domains.watch().hosts()).isEmpty();
     }
 

@@ -191,6 +191,10 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       GET backup/schedule
             F         PUT backup/schedule {'location':'/backups','every':'6h'}
             F         DELETE backup/schedule
+            FOR       GET jobs
+            FOR       GET jobs/lifecycle
+            FO        POST jobs/lifecycle/pause
+            FO        POST jobs/lifecycle/resume
             FOR       GET upgrade
             FOR       GET upgrade/check
             FO        POST upgrade/finish

@@ -3,6 +3,11 @@ package io.coffer.gateway.api.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.io.fault.CrashableFileSystem;
+import io.coffer.common.job.Scheduler;
+import io.coffer.common.time.Ticker;
+import io.coffer.common.time.WallClock;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.http.Header;
@@ -15,6 +20,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -338,7 +344,9 @@ final class DeliveryHostTest extends DeliveryFixture {
         has(get("/b"), 200, "kept");
         long both = other.metrics().value("coffer.cache.memory.bytes");
 
-        try (AutoCloseable following = other.followPurges()) {
+        Scheduler scheduler = new Scheduler(Ticker.SYSTEM, WallClock.SYSTEM);
+        try (AutoCloseable following =
+                other.startJobs(scheduler, new NodeId(new UUID(1, 1)), new CrashableFileSystem())) {
             call("POST buckets/media/delivery/purge {'prefix':'a/'}");
             Awaitility.await().until(() -> other.metrics().value("coffer.cache.memory.bytes") == both / 2);
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.GroupId;
+import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.encryption.FindSeals;
 import io.coffer.common.metadata.encryption.GroupRewrap;
@@ -103,12 +104,13 @@ class RewrapperTest {
         }));
     }
 
-    private Rewrapper start() {
-        return Rewrapper.start(
-                parts,
-                new RewrapDocument(metadata),
-                new Rewrapper.Self(new UUID(1, 1), asked, new LongAdder(), new LongAdder()),
-                nanos::get);
+    private Scheduler.Running start() {
+        return new Scheduler(System::nanoTime, WallClock.SYSTEM)
+                .start(Rewrapper.job(
+                        parts,
+                        new RewrapDocument(metadata),
+                        new Rewrapper.Self(new UUID(1, 1), asked, new LongAdder(), new LongAdder()),
+                        nanos::get));
     }
 
     private KeyRewrap await(KeyRewrap.State state) {
@@ -139,7 +141,7 @@ class RewrapperTest {
         int seals = bucket.seals(key.id()).size();
         keys.rotate(key.id());
         rewraps.begin(key.id());
-        try (Rewrapper rewrapper = start()) {
+        try (Scheduler.Running rewrapper = start()) {
             assertThat(rewrapper).isNotNull();
             KeyRewrap done = await(KeyRewrap.State.DONE);
             assertThat(done.renewed()).isEqualTo(seals);
@@ -166,7 +168,7 @@ class RewrapperTest {
                 bucket.uncover("k");
             }
         });
-        try (Rewrapper rewrapper = start()) {
+        try (Scheduler.Running rewrapper = start()) {
             assertThat(rewrapper).isNotNull();
             await(KeyRewrap.State.DONE);
         }
@@ -180,7 +182,7 @@ class RewrapperTest {
         keys.rotate(key.id());
         rewraps.begin(key.id());
         keys.setEnabled(key.id(), false);
-        try (Rewrapper rewrapper = start()) {
+        try (Scheduler.Running rewrapper = start()) {
             assertThat(rewrapper).isNotNull();
             assertThat(await(KeyRewrap.State.STOPPED).reason()).contains("disabled");
             assertThat(keys.keys().getFirst().neededFrom()).isEqualTo(1);
@@ -202,7 +204,7 @@ class RewrapperTest {
         KeyRewrap begun = rewraps.begin(key.id()).beat(OTHER, 0);
         storeRewraps(List.of(begun));
         AtomicInteger looked = new AtomicInteger();
-        try (Rewrapper rewrapper = start()) {
+        try (Scheduler.Running rewrapper = start()) {
             assertThat(rewrapper).isNotNull();
             KeyRewrap beaten = begun;
             for (int i = 0; i < 5; i++) {
@@ -239,7 +241,7 @@ class RewrapperTest {
                 storeRewraps(List.of(others));
             }
         });
-        try (Rewrapper rewrapper = start()) {
+        try (Scheduler.Running rewrapper = start()) {
             assertThat(rewrapper).isNotNull();
             Awaitility.await().until(() -> questions.get() >= 3 && asked.hasQueuedThreads());
             assertThat(storedRewraps()).containsExactly(others);
@@ -259,7 +261,7 @@ class RewrapperTest {
                         SealTable.OBJECTS,
                         bucket.rows(key.id(), SealTable.OBJECTS).get(4).row());
         storeRewraps(List.of(begun.withGroups(List.of(half)).beat(new UUID(1, 1), 0)));
-        try (Rewrapper rewrapper = start()) {
+        try (Scheduler.Running rewrapper = start()) {
             assertThat(rewrapper).isNotNull();
             KeyRewrap done = await(KeyRewrap.State.DONE);
             // The rest in this pass, the first ones in the next.

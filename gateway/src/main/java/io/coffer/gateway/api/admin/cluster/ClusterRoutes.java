@@ -29,6 +29,7 @@ public final class ClusterRoutes {
                         tokens(new TokenOperations(parts)),
                         disks(disks, orphans),
                         backups(backups),
+                        jobs(new JobOperations(parts.metadata())),
                         upgrades(new UpgradeOperations(parts.metadata(), parts.copied(), backups::health)))
                 .flatMap(List::stream)
                 .toList();
@@ -212,6 +213,22 @@ public final class ClusterRoutes {
                         .answers(BackupOperations.ListedSchedule.class, backups::putSchedule),
                 route("DeleteBackupSchedule", "DELETE backup/schedule", FULL, "Removes the backup schedule.")
                         .does(backups::deleteSchedule));
+    }
+
+    private static List<Route> jobs(JobOperations jobs) {
+        return List.of(
+                route("ListJobs", "GET jobs", READ_ONLY, "Lists the background jobs.")
+                        .lists(JobOperations.ListedJob.class, jobs::list),
+                route("GetJob", "GET jobs/{job}", READ_ONLY, "Shows a background job with its status per process.")
+                        .answers(JobOperations.ListedJob.class, jobs::get),
+                route(
+                                "PauseJob",
+                                "POST jobs/{job}/pause",
+                                OPERATIONS,
+                                "Pauses a job in every process. 409 JobNotPausable if data, availability or access control depend on it.")
+                        .does(jobs::pause),
+                route("ResumeJob", "POST jobs/{job}/resume", OPERATIONS, "Ends the pause of a job.")
+                        .does(jobs::resume));
     }
 
     private static List<Route> upgrades(UpgradeOperations upgrades) {

@@ -1,0 +1,160 @@
+package io.coffer.common.job;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.coffer.common.id.GroupId;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A step and the terms on which the {@link Scheduler} repeats it. Set the terms before the job is started. */
+public final class Job {
+    final JobKind kind;
+    final Step step;
+    final Supplier<Duration> busyDelay;
+    final Supplier<Duration> idleDelay;
+
+    Duration firstDelay;
+
+    @Nullable
+    Supplier<List<GroupId>> ledGroups;
+
+    @Nullable
+    Resumable resumable;
+
+    Supplier<Amount> progress = () -> Amount.UNKNOWN;
+    LongSupplier units = () -> 0;
+    long unitsPerSecond = Long.MAX_VALUE;
+    int restFactor;
+    Semaphore signal = new Semaphore(0);
+    boolean interruptible = true;
+
+    /** Null if closing waits as long as the step takes. */
+    @Nullable
+    Duration closeTimeout;
+
+    /** A step that does a whole pass. */
+    @FunctionalInterface
+    public interface Pass {
+        void run() throws Exception;
+    }
+
+    /**
+     * How far the current pass is, in the unit of the job's kind.
+     *
+     * @param total 0 if it is unknown
+     */
+    public record Amount(long done, long total) {
+        public static final Amount UNKNOWN = new Amount(0, 0);
+    }
+
+    private Job(JobKind kind, Step step, Supplier<Duration> busyDelay, Supplier<Duration> idleDelay) {
+        this.kind = kind;
+        this.step = step;
+        this.busyDelay = busyDelay;
+        this.idleDelay = idleDelay;
+        this.firstDelay = busyDelay.get();
+    }
+
+    /**
+     * A job that works in steps. After a failure the delay doubles, from a second or the busy delay up to the idle delay.
+     *
+     * @param busyDelay before the first step, and between the steps of a pass
+     * @param idleDelay between two passes
+     */
+    public static Job of(JobKind kind, Step step, Duration busyDelay, Duration idleDelay) {
+        return of(kind, step, () -> busyDelay, () -> idleDelay);
+    }
+
+    /** The same with delays that are computed after each step. */
+    public static Job of(JobKind kind, Step step, Supplier<Duration> busyDelay, Supplier<Duration> idleDelay) {
+        return new Job(kind, step, busyDelay, idleDelay);
+    }
+
+    /** A job with the same delay before each pass, also after a failure. */
+    public static Job every(JobKind kind, Duration delay, Pass pass) {
+        return every(kind, () -> delay, pass);
+    }
+
+    /** The same with a delay that is computed after each pass. */
+    public static Job every(JobKind kind, Supplier<Duration> delay, Pass pass) {
+        Step step = () -> {
+            pass.run();
+            return Step.Progress.DONE;
+        };
+        return new Job(kind, step, delay, delay);
+    }
+
+    @CanIgnoreReturnValue
+    public Job firstAfter(Duration delay) {
+        firstDelay = delay;
+        return this;
+    }
+
+    /**
+     * Runs the job only while this process leads a group. After it has lost the last one, the step still runs until it returns {@code DONE}, so
+     * that it can drop its state. A step must therefore check the leadership itself before it changes anything.
+     *
+     * @param groups those of the job's groups that this process leads now; called from any thread
+     */
+    @CanIgnoreReturnValue
+    public Job forLeaderOf(Supplier<List<GroupId>> groups) {
+        ledGroups = groups;
+        return this;
+    }
+
+    /** Stores a cursor for each group of {@link #forLeaderOf}, and hands it to the next leader. */
+    @CanIgnoreReturnValue
+    public Job resuming(Resumable scan) {
+        resumable = scan;
+        return this;
+    }
+
+    /** The progress is read on the job's thread after each step. The expected end follows from it. */
+    @CanIgnoreReturnValue
+    public Job reporting(Supplier<Amount> amount) {
+        progress = amount;
+        return this;
+    }
+
+    /** Delays the next step so that a counter of its work rises no faster than this. */
+    @CanIgnoreReturnValue
+    public Job limitedTo(long perSecond, LongSupplier counter) {
+        if (perSecond < 1) {
+            throw new IllegalArgumentException("a rate of " + perSecond + " allows no work");
+        }
+        unitsPerSecond = perSecond;
+        units = counter;
+        return this;
+    }
+
+    /** Delays the next step by at least this multiple of the time that the last one took, up to an hour. */
+    @CanIgnoreReturnValue
+    public Job resting(int factor) {
+        restFactor = factor;
+        return this;
+    }
+
+    /** A permit ends the delay between two passes. */
+    @CanIgnoreReturnValue
+    public Job wokenBy(Semaphore permits) {
+        signal = permits;
+        return this;
+    }
+
+    /** Closing waits no longer for a step, which may hang on a disk or on another server. */
+    @CanIgnoreReturnValue
+    public Job abandonedAfter(Duration timeout) {
+        closeTimeout = timeout;
+        return this;
+    }
+
+    /** Closing does not interrupt a step, because an interrupt closes the file channel that the thread is using. */
+    @CanIgnoreReturnValue
+    public Job uninterrupted() {
+        interruptible = false;
+        return this;
+    }
+}

@@ -1,0 +1,130 @@
+package io.coffer.common.job;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/** All background jobs. Their names are stored and appear in commands and metrics, so they never change. */
+public enum JobKind {
+    ACCESS_LOG_DELIVERY(
+            Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Sends the lines of access logs to their target buckets."),
+    ACCESS_LOG_SWEEP(Ownership.SHARE, Pause.ALLOWED, "", "Completes the log objects that a failed gateway has begun."),
+    BACKUP(Ownership.LEASE, Pause.REFUSED, "bytes", "Writes ordered and scheduled backups of the metadata."),
+    BUCKET_PURGE(
+            Ownership.LEADER,
+            Pause.ALLOWED,
+            "versions",
+            "Empties and deletes the buckets that were deleted with force."),
+    BUCKET_RECOVERY(Ownership.LEADER, Pause.REFUSED, "", "Finishes interrupted creations and deletions of buckets."),
+    CACHE_PURGE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Applies purge requests to the delivery cache."),
+    DIRECTORY_SYNC(Ownership.SHARE, Pause.REFUSED, "", "Compares users with the LDAP directory."),
+    DISK_REMOVAL(Ownership.LEADER, Pause.REFUSED, "", "Removes replaced disks from the cluster map."),
+    DISK_REPORTS(Ownership.LEADER, Pause.REFUSED, "", "Records the state and free space of disks."),
+    DOMAIN_WATCH(
+            Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows changes to custom domains and their certificates."),
+    ERASURE_CODING(Ownership.SHARE, Pause.ALLOWED, "extents", "Erasure-codes temporarily replicated extents."),
+    GROUP_MEMBERSHIP(Ownership.LEADER, Pause.REFUSED, "", "Moves the members and leaders of metadata groups."),
+    GROUP_VERSIONS(Ownership.LEADER, Pause.REFUSED, "", "Raises metadata groups to the cluster version."),
+    IDENTITY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows changes to keys, users and policies."),
+    JOB_REPORTS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the status of the jobs of a process."),
+    KEY_USAGE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the last use of access keys."),
+    LIFECYCLE(Ownership.LEADER, Pause.ALLOWED, "entries", "Applies the lifecycle rules of buckets."),
+    MEMBER_REPLACEMENT(
+            Ownership.LEADER, Pause.REFUSED, "", "Assigns new disks to volumes for repair, drains and rebalancing."),
+    METADATA_COPIES(
+            Ownership.EVERY_PROCESS,
+            Pause.REFUSED,
+            "",
+            "Keeps a copy of the metadata in each directory of a single node."),
+    METADATA_MARKS(
+            Ownership.EVERY_PROCESS,
+            Pause.REFUSED,
+            "",
+            "Records the position of the metadata on each disk of a single node."),
+    METADATA_SCRUB(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Verifies the checksums of the metadata files."),
+    METADATA_SPACE(
+            Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Shrinks the metadata of a single node while a disk is full."),
+    NODE_WATCH(Ownership.LEADER, Pause.REFUSED, "", "Marks nodes as up, down or lost by their heartbeats."),
+    ORPHAN_DELETION(
+            Ownership.LEADER, Pause.ALLOWED, "disks", "Deletes the orphan chunks that an operator has approved."),
+    ORPHAN_SCAN(
+            Ownership.LEADER, Pause.ALLOWED, "disks", "Scans all disks for orphan chunks, and deletes or holds them."),
+    PART_RELEASE(Ownership.LEADER, Pause.ALLOWED, "", "Releases the parts of deleted objects and aborted uploads."),
+    RECLAIM(Ownership.LEADER, Pause.ALLOWED, "", "Deletes the chunks of deleted data."),
+    REGISTRATION(
+            Ownership.EVERY_PROCESS,
+            Pause.REFUSED,
+            "",
+            "Registers a dataserver again after a restore of the metadata."),
+    REPAIR_WATCH(Ownership.LEADER, Pause.REFUSED, "", "Computes the rate and expected end of repair."),
+    RETURNED_DISK_SCAN(
+            Ownership.LEADER,
+            Pause.ALLOWED,
+            "disks",
+            "Carries out the deletions that a disk has missed while it was away."),
+    REWRAP(Ownership.LEASE, Pause.ALLOWED, "rows", "Wraps data keys with the newest version of their master key."),
+    ROOT_KEY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the root keys and renews their tokens."),
+    VOLUME_CREATION(Ownership.LEADER, Pause.REFUSED, "", "Creates the volumes that protection policies need."),
+    VOLUME_DELETION(Ownership.LEADER, Pause.REFUSED, "", "Deletes unused volumes.");
+
+    /** Which processes do a job's work. */
+    public enum Ownership {
+        /** Each process works for itself. */
+        EVERY_PROCESS,
+        /** The leader of a metadata group works for that group. See {@link Job#forLeaderOf}. */
+        LEADER,
+        /** One process claims a task in the job's own named value, and loses it by falling silent. */
+        LEASE,
+        /** The gateways that are up divide the work by a hash. */
+        SHARE
+    }
+
+    private enum Pause {
+        ALLOWED,
+        /** Data, availability or access control depend on the job. */
+        REFUSED
+    }
+
+    private final Ownership ownership;
+    private final Pause pause;
+    private final String unit;
+    private final String description;
+
+    JobKind(Ownership ownership, Pause pause, String unit, String description) {
+        this.ownership = ownership;
+        this.pause = pause;
+        this.unit = unit;
+        this.description = description;
+    }
+
+    public static Optional<JobKind> named(String name) {
+        return Arrays.stream(values()).filter(kind -> kind.label().equals(name)).findFirst();
+    }
+
+    /** The name that operators use, such as {@code orphan-scan}. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public Ownership ownership() {
+        return ownership;
+    }
+
+    public boolean isPausable() {
+        return pause == Pause.ALLOWED;
+    }
+
+    /** False for the jobs of dataservers, which have no access to named values. */
+    public boolean isReported() {
+        return this != REGISTRATION;
+    }
+
+    /** The unit of its progress; empty if it reports none. */
+    public String unit() {
+        return unit;
+    }
+
+    public String description() {
+        return description;
+    }
+}

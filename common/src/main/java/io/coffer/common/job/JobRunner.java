@@ -1,0 +1,254 @@
+package io.coffer.common.job;
+
+import io.coffer.common.id.GroupId;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.time.Ticker;
+import io.coffer.common.time.WallClock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Decides when the step of one job runs, and keeps its status. One thread calls {@link #runDue}, and any thread reads the status. */
+final class JobRunner {
+    private static final Logger LOG = LoggerFactory.getLogger(JobRunner.class);
+
+    static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+
+    /** How soon a pause, its end and a new leadership with a cursor are noticed. */
+    static final Duration POLL = Duration.ofSeconds(1);
+
+    /** A shorter pass counts as idle, so that routine checks do not change the stored report. */
+    static final Duration RUNNING_AFTER = Duration.ofSeconds(3);
+
+    private static final Duration LONGEST_REST = Duration.ofHours(1);
+    private static final int MAX_ERROR_LENGTH = 300;
+
+    final Job job;
+    final LongAdder runs = new LongAdder();
+    final LongAdder failures = new LongAdder();
+
+    private final Ticker ticker;
+    private final WallClock clock;
+    private final Supplier<@Nullable JobStore<?>> stores;
+    private final @Nullable Cursors cursors;
+
+    private long dueNanos;
+    private long pauseReadNanos;
+
+    /** Whether the step may hold state from a leadership. */
+    private boolean engaged;
+
+    private volatile boolean stopping;
+    private volatile boolean paused;
+    private volatile int failuresInARow;
+    private volatile long lastRunMillis;
+    private volatile Failure lastFailure = new Failure(0, "");
+
+    /** Null between two passes. */
+    private volatile @Nullable Pass pass;
+
+    private record Failure(long millis, String message) {}
+
+    /** @param base the first measurement of the pass in this process, from which the rate is computed */
+    private record Pass(long sinceNanos, @Nullable Sample base, Job.Amount amount, long expectedEndMillis) {}
+
+    private record Sample(long nanos, long done) {}
+
+    JobRunner(Job job, Ticker ticker, WallClock clock, Supplier<@Nullable JobStore<?>> stores) {
+        if ((job.kind.ownership() == JobKind.Ownership.LEADER) != (job.ledGroups != null)
+                || (job.resumable != null && job.ledGroups == null)) {
+            throw new IllegalArgumentException("the terms of job " + job.kind.label() + " contradict its ownership");
+        }
+        this.job = job;
+        this.ticker = ticker;
+        this.clock = clock;
+        this.stores = stores;
+        this.cursors = job.resumable == null ? null : new Cursors(job.kind, job.resumable);
+        this.dueNanos = ticker.nanos() + job.firstDelay.toNanos();
+        this.pauseReadNanos = ticker.nanos() - POLL.toNanos();
+    }
+
+    /** Runs one step if it is due, and returns the time until the next call. */
+    Duration runDue() {
+        try {
+            JobStore<?> store = stores.get();
+            boolean resumed = cursors != null && store != null && cursors.takeOver(store, ledGroups());
+            if (resumed || dueNanos - ticker.nanos() <= 0) {
+                schedule(turn(store));
+            }
+        } catch (Exception e) {
+            Duration retry = failed(e);
+            schedule(retry);
+            return retry;
+        }
+        Duration left = Duration.ofNanos(Math.max(0, dueNanos - ticker.nanos()));
+        return cursors == null ? left : shorter(left, POLL);
+    }
+
+    private void schedule(Duration delay) {
+        dueNanos = ticker.nanos() + delay.toNanos();
+    }
+
+    private Duration turn(@Nullable JobStore<?> store) throws Exception {
+        boolean owner = isOwner();
+        if (!owner && !engaged) {
+            failuresInARow = 0;
+            return job.idleDelay.get();
+        }
+        if (store != null && isPaused(store)) {
+            Pass halted = pass;
+            pass = halted == null ? null : new Pass(halted.sinceNanos, null, halted.amount, 0);
+            failuresInARow = 0;
+            return POLL;
+        }
+        engaged = true;
+        long began = ticker.nanos();
+        long unitsBefore = job.units.getAsLong();
+        boolean done = step(began) == Step.Progress.DONE;
+        long took = ticker.nanos() - began;
+        engaged = owner || !done;
+        if (cursors != null && store != null) {
+            cursors.afterStep(store, ledGroups(), done, ticker.nanos());
+        }
+        failuresInARow = 0;
+        Duration forRate = Duration.ofSeconds(job.units.getAsLong() - unitsBefore)
+                .dividedBy(job.unitsPerSecond)
+                .minusNanos(took);
+        Duration rest = shorter(Duration.ofNanos(took).multipliedBy(job.restFactor), LONGEST_REST);
+        return longer((done ? job.idleDelay : job.busyDelay).get(), longer(forRate, rest));
+    }
+
+    private Step.Progress step(long nowNanos) throws Exception {
+        Pass current = pass;
+        if (current == null) {
+            current = new Pass(nowNanos, null, Job.Amount.UNKNOWN, 0);
+            pass = current;
+            if (cursors != null) {
+                cursors.passBegins(nowNanos);
+            }
+        }
+        try {
+            Step.Progress progress = job.step.run();
+            pass = progress == Step.Progress.DONE ? null : measured(current);
+            return progress;
+        } finally {
+            runs.increment();
+            lastRunMillis = clock.millis();
+        }
+    }
+
+    private Pass measured(Pass before) {
+        Job.Amount amount = job.progress.get();
+        long now = ticker.nanos();
+        Sample base = before.base;
+        if (base == null || amount.done() < before.amount.done()) {
+            base = new Sample(now, amount.done());
+        }
+        long end = 0;
+        if (amount.done() > base.done && amount.total() >= amount.done()) {
+            double millisPerUnit = (now - base.nanos) / 1e6 / (amount.done() - base.done);
+            end = clock.millis() + Math.round(millisPerUnit * (amount.total() - amount.done()));
+        }
+        return new Pass(before.sinceNanos, base, amount, end);
+    }
+
+    /** A failed read fails the turn, so a job never runs without knowing whether it is paused. */
+    private boolean isPaused(JobStore<?> store) throws Exception {
+        if (job.kind.isPausable() && ticker.nanos() - pauseReadNanos >= POLL.toNanos()) {
+            paused = store.paused().contains(job.kind.label());
+            pauseReadNanos = ticker.nanos();
+        }
+        return paused;
+    }
+
+    private Duration failed(Exception e) {
+        if (stopping) {
+            LOG.debug("job {} was stopped during a step", job.kind.label(), e);
+            return FIRST_RETRY;
+        }
+        int before = failuresInARow;
+        String message = e instanceof RuntimeException || e.getMessage() == null ? e.toString() : e.getMessage();
+        if (e instanceof RuntimeException) {
+            LOG.error("job {} failed, and is tried again", job.kind.label(), e);
+        } else {
+            // A refusal is logged once in a row, because the disk with the log may be the one that is full.
+            LOG.atLevel(e instanceof RefusedException && before == 0 ? Level.WARN : Level.DEBUG)
+                    .log("job {} failed, and is tried again: {}", job.kind.label(), message);
+        }
+        String line = message.replaceAll("\\p{Cc}", " ");
+        lastFailure = new Failure(clock.millis(), line.substring(0, Math.min(line.length(), MAX_ERROR_LENGTH)));
+        failures.increment();
+        failuresInARow = before + 1;
+        Pass current = pass;
+        if (current != null && current.base == null && current.amount.equals(Job.Amount.UNKNOWN)) {
+            pass = null; // Its first step has failed, so no pass is under way.
+        }
+        Duration first = longer(FIRST_RETRY, job.busyDelay.get());
+        return shorter(first.multipliedBy(1L << Math.min(before, 20)), job.idleDelay.get());
+    }
+
+    private List<GroupId> ledGroups() {
+        return job.ledGroups == null ? List.of() : job.ledGroups.get();
+    }
+
+    private boolean isOwner() {
+        return job.ledGroups == null || !job.ledGroups.get().isEmpty();
+    }
+
+    boolean isBetweenPasses() {
+        return pass == null;
+    }
+
+    void wake() {
+        dueNanos = ticker.nanos();
+    }
+
+    /** From now on, a failure is the effect of closing. */
+    void stop() {
+        stopping = true;
+    }
+
+    boolean isStopping() {
+        return stopping;
+    }
+
+    JobStatus status() {
+        Pass current = pass;
+        if (current != null && ticker.nanos() - current.sinceNanos < RUNNING_AFTER.toNanos()) {
+            current = null;
+        }
+        JobStatus.State state;
+        if (!isOwner()) {
+            state = JobStatus.State.STANDBY;
+            current = null;
+        } else if (failuresInARow > 0) {
+            state = JobStatus.State.FAILING;
+        } else if (paused) {
+            state = JobStatus.State.PAUSED;
+        } else {
+            state = current == null ? JobStatus.State.IDLE : JobStatus.State.RUNNING;
+        }
+        Failure failure = lastFailure;
+        return new JobStatus(
+                job.kind,
+                state,
+                lastRunMillis,
+                current == null ? Job.Amount.UNKNOWN : current.amount,
+                current != null && state == JobStatus.State.RUNNING ? current.expectedEndMillis : 0,
+                failure.millis,
+                failure.message);
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
+    }
+
+    private static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) > 0 ? one : other;
+    }
+}

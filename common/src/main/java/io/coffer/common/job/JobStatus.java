@@ -1,0 +1,33 @@
+package io.coffer.common.job;
+
+/**
+ * One job in one process. Times are milliseconds since 1970, and 0 stands for never or unknown.
+ *
+ * @param lastRunMillis when its last step ended
+ * @param lastError the last failure since the process started; empty if there was none
+ */
+public record JobStatus(
+        JobKind kind,
+        State state,
+        long lastRunMillis,
+        Job.Amount progress,
+        long expectedEndMillis,
+        long lastErrorMillis,
+        String lastError) {
+    /** The state of a whole job is the greatest state among its processes. */
+    public enum State {
+        /** Another process is the leader. */
+        STANDBY,
+        IDLE,
+        PAUSED,
+        /** A pass has been under way for some seconds. */
+        RUNNING,
+        /** The last step has failed. */
+        FAILING
+    }
+
+    /** Times advance in an idle cluster too, so they are no reason to store a report. */
+    JobStatus withoutTimes() {
+        return new JobStatus(kind, state, 0, progress, 0, 0, lastError);
+    }
+}

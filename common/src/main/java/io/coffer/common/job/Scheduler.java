@@ -1,0 +1,87 @@
+package io.coffer.common.job;
+
+import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.MetadataClient;
+import io.coffer.common.metadata.value.TimedCalls;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
+import io.coffer.common.time.Ticker;
+import io.coffer.common.time.WallClock;
+import java.io.Closeable;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the background jobs of one process. Each job has its own thread, so a job that blocks delays no other. The part that starts a job also
+ * closes it, which keeps the order of a shutdown with the wiring. Thread-safe.
+ */
+public final class Scheduler implements Measured {
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
+
+    private final Ticker ticker;
+    private final WallClock clock;
+    private final List<JobRunner> runners = new CopyOnWriteArrayList<>();
+    private final MetricSet metrics = new MetricSet();
+    private volatile @Nullable JobStore<?> store;
+
+    /** Jobs that were started together. */
+    public interface Running extends Closeable {
+        /** Stops all of them, and then waits for their steps as their terms say. */
+        @Override
+        void close();
+    }
+
+    public Scheduler(Ticker ticker, WallClock clock) {
+        this.ticker = ticker;
+        this.clock = clock;
+        metrics.onScrape(now -> runners.forEach(runner -> measure(runner, now)));
+    }
+
+    /** The label is not called {@code job}, because Prometheus gives that one to every series. */
+    private static void measure(JobRunner runner, MetricSet all) {
+        MetricSet job = all.labelled("name", runner.job.kind.label());
+        job.counter("coffer.job.runs", "Steps of a background job that have run", runner.runs::sum);
+        job.counter("coffer.job.failures", "Steps of a background job that have failed", runner.failures::sum);
+    }
+
+    /** From now on, jobs obey pauses, store their cursors and are reported. Call it before a pausable job is started. */
+    public Running connect(MetadataClient metadata, NodeId self) {
+        JobStore<?> connected = new JobStore<>(TimedCalls.of(metadata, clock, new SecureRandom(), CALL_TIMEOUT));
+        store = connected;
+        Reporter reporter = new Reporter(connected, self, this::statuses, ticker, clock);
+        return start(Job.every(JobKind.JOB_REPORTS, Reporter.CHECK_EVERY, reporter));
+    }
+
+    public Running start(Job... jobs) {
+        return start(List.of(jobs));
+    }
+
+    public Running start(List<Job> jobs) {
+        List<JobThread> threads = jobs.stream()
+                .map(job -> new JobThread(new JobRunner(job, ticker, clock, () -> store)))
+                .toList();
+        for (JobThread thread : threads) {
+            runners.add(thread.runner);
+            thread.start();
+        }
+        return () -> {
+            threads.forEach(JobThread::stop);
+            for (JobThread thread : threads) {
+                thread.awaitEnd();
+                runners.remove(thread.runner);
+            }
+        };
+    }
+
+    public List<JobStatus> statuses() {
+        return runners.stream().map(JobRunner::status).toList();
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
+    }
+}

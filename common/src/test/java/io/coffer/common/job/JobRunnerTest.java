@@ -1,0 +1,247 @@
+package io.coffer.common.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.job.JobStatus.State;
+import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.time.ManualTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** The scheduler's decisions, in manual time. */
+final class JobRunnerTest {
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final NodeId NODE = new NodeId(new UUID(1, 1));
+
+    private final ManualTime time = new ManualTime(1_000_000);
+    private final StoredValues values = new StoredValues();
+    private final JobStore<MetadataUnavailableException> store = new JobStore<>(values);
+
+    /** Visits 100 items, one in each step. */
+    private final class Scan implements Step, Resumable {
+        final List<Integer> visited = new ArrayList<>();
+        boolean leads;
+        int next;
+        int steps;
+
+        final JobRunner runner = runner(Job.of(JobKind.ORPHAN_SCAN, this, SECOND, HOUR)
+                .forLeaderOf(() -> leads ? List.of(GroupId.SYSTEM) : List.of())
+                .reporting(() -> new Job.Amount(next, 100))
+                .resuming(this));
+
+        Scan(boolean leads) {
+            this.leads = leads;
+        }
+
+        @Override
+        public Progress run() {
+            steps++;
+            if (leads) {
+                visited.add(next);
+            }
+            next = leads ? (next + 1) % 100 : 0;
+            return next == 0 ? Progress.DONE : Progress.MORE;
+        }
+
+        @Override
+        public String cursor(GroupId group) {
+            return next == 0 ? "" : Integer.toString(next);
+        }
+
+        @Override
+        public void resume(GroupId group, String cursor) {
+            next = Integer.parseInt(cursor);
+        }
+    }
+
+    private JobRunner runner(Job job) {
+        return new JobRunner(job, time, time, () -> store);
+    }
+
+    private void run(int seconds, Scan... scans) {
+        for (int i = 0; i < seconds; i++) {
+            time.advance(SECOND);
+            for (Scan scan : scans) {
+                scan.runner.runDue();
+            }
+        }
+    }
+
+    private List<Long> delays(JobRunner runner, int count) {
+        List<Long> millis = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            Duration delay = runner.runDue();
+            millis.add(delay.toMillis());
+            time.advance(delay);
+        }
+        return millis;
+    }
+
+    @Test
+    void aBusyStepIsRepeatedSoonAndAnIdleOneLater() {
+        AtomicLong steps = new AtomicLong();
+        Step step = () -> steps.incrementAndGet() % 3 == 0 ? Step.Progress.DONE : Step.Progress.MORE;
+        JobRunner runner = runner(Job.of(JobKind.BACKUP, step, SECOND, Duration.ofSeconds(9)));
+        assertThat(delays(runner, 5)).containsExactly(1000L, 1000L, 1000L, 9000L, 1000L);
+        assertThat(steps).hasValue(4);
+    }
+
+    @Test
+    void aFailingStepBacksOffAndItsErrorIsKept() {
+        boolean[] fails = {true};
+        Step step = () -> {
+            if (fails[0]) {
+                throw new JobException("no\nleader");
+            }
+            return Step.Progress.MORE;
+        };
+        JobRunner runner = runner(Job.of(JobKind.BACKUP, step, Duration.ZERO, Duration.ofSeconds(5)));
+        assertThat(delays(runner, 5)).containsExactly(1000L, 2000L, 4000L, 5000L, 5000L);
+        assertThat(runner.status().state()).isEqualTo(State.FAILING);
+        fails[0] = false;
+        assertThat(runner.runDue()).isZero();
+        assertThat(runner.status().state()).isEqualTo(State.IDLE);
+        assertThat(runner.status().lastError()).isEqualTo("no leader");
+        assertThat(List.of(runner.runs.sum(), runner.failures.sum())).containsExactly(6L, 5L);
+        fails[0] = true;
+        assertThat(runner.runDue()).isEqualTo(JobRunner.FIRST_RETRY);
+    }
+
+    @Test
+    void aPeriodicJobKeepsItsPeriodAfterABug() {
+        JobRunner runner = runner(Job.every(JobKind.DIRECTORY_SYNC, Duration.ofSeconds(30), () -> {
+            throw new IllegalStateException("expected by this test");
+        }));
+        assertThat(delays(runner, 3)).containsExactly(30_000L, 30_000L, 30_000L);
+        assertThat(runner.status().lastError()).contains("IllegalStateException");
+    }
+
+    @Test
+    void theRateAndTheRestDelayTheNextStep() {
+        AtomicLong rows = new AtomicLong();
+        long[] perStep = {500};
+        Step step = () -> {
+            rows.addAndGet(perStep[0]);
+            time.advance(SECOND);
+            return Step.Progress.MORE;
+        };
+        JobRunner runner = runner(Job.of(JobKind.REWRAP, step, Duration.ZERO, HOUR)
+                .limitedTo(100, rows::get)
+                .resting(2));
+        assertThat(delays(runner, 2)).containsExactly(4000L, 4000L);
+        perStep[0] = 10;
+        assertThat(delays(runner, 1)).containsExactly(2000L);
+    }
+
+    @Test
+    void onlyTheLeaderWorksAndTheNextOneResumesFromTheCursor() {
+        Scan first = new Scan(true);
+        Scan second = new Scan(false);
+        run(45, first, second);
+        assertThat(first.visited).hasSize(45);
+        assertThat(second.steps).isZero();
+        assertThat(second.runner.status().state()).isEqualTo(State.STANDBY);
+        assertThat(values.writes).as("cursors stored in 45 seconds").isEqualTo(1);
+
+        first.leads = false;
+        second.leads = true;
+        run(100, first, second);
+
+        assertThat(first.steps).as("one more step drops its state").isEqualTo(46);
+        assertThat(second.visited).startsWith(31).endsWith(99).hasSize(69);
+        assertThat(values.texts()).containsEntry("job-cursor/orphan-scan/0", "");
+    }
+
+    @Test
+    void aMalformedCursorStartsTheScanFromItsBeginning() throws Exception {
+        store.store(JobKind.ORPHAN_SCAN, GroupId.SYSTEM, "nonsense");
+        Scan scan = new Scan(true);
+        run(2, scan);
+        assertThat(scan.visited).containsExactly(0, 1);
+    }
+
+    @Test
+    void theExpectedEndFollowsFromTheRateOfThisProcess() throws Exception {
+        store.store(JobKind.ORPHAN_SCAN, GroupId.SYSTEM, "50");
+        Scan scan = new Scan(true);
+        run(10, scan);
+        JobStatus status = scan.runner.status();
+        assertThat(status.state()).isEqualTo(State.RUNNING);
+        assertThat(status.progress()).isEqualTo(new Job.Amount(60, 100));
+        assertThat(status.expectedEndMillis()).isEqualTo(time.millis() + 40_000);
+    }
+
+    @Test
+    void aPauseHoldsAfterARestartAndDoesNotCountTowardsTheRate() throws Exception {
+        Scan scan = new Scan(true);
+        run(10, scan);
+        store.setPaused(JobKind.ORPHAN_SCAN, true);
+        Scan restarted = new Scan(true);
+        run(500, scan, restarted);
+        assertThat(List.of(scan.steps, restarted.steps)).containsExactly(10, 0);
+        assertThat(scan.runner.status().state()).isEqualTo(State.PAUSED);
+
+        store.setPaused(JobKind.ORPHAN_SCAN, false);
+        run(10, scan);
+        assertThat(scan.steps).isEqualTo(20);
+        assertThat(scan.runner.status().expectedEndMillis()).isEqualTo(time.millis() + 80_000);
+    }
+
+    @Test
+    void onlyAPausableJobWaitsWhileThePausesCannotBeRead() {
+        values.unavailable = true;
+        List<JobKind> ran = new ArrayList<>();
+        for (JobKind kind : List.of(JobKind.REWRAP, JobKind.IDENTITY_WATCH)) {
+            runner(Job.every(kind, Duration.ZERO, () -> ran.add(kind))).runDue();
+        }
+        assertThat(ran).containsExactly(JobKind.IDENTITY_WATCH);
+    }
+
+    @Test
+    void nothingIsStoredBeforeClusterVersion6() throws Exception {
+        values.version = KnownVersions.PROFILES;
+        Scan scan = new Scan(true);
+        Reporter reporter = new Reporter(store, NODE, () -> List.of(scan.runner.status()), time, time);
+        run(40, scan);
+        reporter.run();
+        assertThatThrownBy(() -> store.setPaused(JobKind.ORPHAN_SCAN, true))
+                .isInstanceOfSatisfying(
+                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.VERSION_TOO_LOW));
+        assertThat(scan.steps).isEqualTo(40);
+        assertThat(values.writes).isZero();
+
+        values.version = KnownVersions.DISK_FAULTS;
+        reporter.run();
+        assertThat(store.report(NODE).jobs()).containsExactly(scan.runner.status());
+    }
+
+    @Test
+    void anIdleProcessReportsRarelyAndAChangeAtOnce() throws Exception {
+        boolean[] fails = {false};
+        JobRunner runner = runner(Job.every(JobKind.KEY_USAGE, SECOND, () -> {
+            if (fails[0]) {
+                throw new JobException("no leader");
+            }
+        }));
+        Reporter reporter = new Reporter(store, NODE, () -> List.of(runner.status()), time, time);
+        for (int i = 0; i < HOUR.dividedBy(Reporter.CHECK_EVERY); i++) {
+            fails[0] = i >= 700;
+            time.advance(Reporter.CHECK_EVERY);
+            runner.runDue();
+            reporter.run();
+        }
+        assertThat(values.writes).isEqualTo(HOUR.dividedBy(Reporter.REFRESH_EVERY) + 1);
+        assertThat(store.report(NODE).jobs().getFirst().state()).isEqualTo(State.FAILING);
+    }
+}

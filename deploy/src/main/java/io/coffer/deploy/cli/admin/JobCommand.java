@@ -1,0 +1,69 @@
+package io.coffer.deploy.cli.admin;
+
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code coffer admin job}. */
+@Command(
+        name = "job",
+        description = "Background jobs, such as lifecycle, reclaiming of space and rewraps.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND")
+final class JobCommand extends Noun {
+    private static final String NAME = "The job's name, as 'job list' shows it.";
+
+    @Command(
+            name = "list",
+            description = "List the jobs of the cluster with their state, progress and last error.",
+            mixinStandardHelpOptions = true)
+    int list() throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            JsonNode jobs = client.list(Map.of(), "jobs");
+            if (!admin.printsJson()) {
+                jobs.forEach(job -> ((ObjectNode) job).put("progress", progress(job)));
+            }
+            admin.print(jobs, List.of("name", "state", "owners", "lastRun", "progress", "expectedEnd", "lastError"));
+        }
+        return 0;
+    }
+
+    private static String progress(JsonNode job) {
+        long done = job.path("done").asLong(0);
+        long total = job.path("total").asLong(0);
+        String unit = job.path("unit").asString("");
+        if (total > 0) {
+            return done + " of " + total + " " + unit;
+        }
+        return done > 0 ? done + " " + unit : "";
+    }
+
+    @Command(
+            name = "show",
+            description = "Show a job, and its status in each process.",
+            mixinStandardHelpOptions = true)
+    int show(@Parameters(paramLabel = "JOB", description = NAME) String job) throws AdminFailure {
+        List<String> columns =
+                List.of("node", "state", "reported", "lastRun", "done", "total", "expectedEnd", "lastError");
+        try (AdminClient client = admin.client()) {
+            admin.print(client.get("jobs", job), Map.of("processes", columns));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "pause",
+            description = "Pause a job in every process until it is resumed. The pause survives restarts.",
+            mixinStandardHelpOptions = true)
+    int pause(@Parameters(paramLabel = "JOB", description = NAME) String job) throws AdminFailure {
+        return tell("POST", "jobs", job, "pause");
+    }
+
+    @Command(name = "resume", description = "Let a paused job continue.", mixinStandardHelpOptions = true)
+    int resume(@Parameters(paramLabel = "JOB", description = NAME) String job) throws AdminFailure {
+        return tell("POST", "jobs", job, "resume");
+    }
+}

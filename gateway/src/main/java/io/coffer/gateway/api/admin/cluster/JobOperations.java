@@ -1,0 +1,199 @@
+package io.coffer.gateway.api.admin.cluster;
+
+import io.coffer.common.cluster.Node;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.JobReport;
+import io.coffer.common.job.JobStatus;
+import io.coffer.common.job.JobStore;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/** The background jobs of the whole cluster, combined from the stored reports of the processes that are up. Thread-safe. */
+final class JobOperations {
+    private final MetadataService metadata;
+    private final JobStore<RequestException> store;
+
+    JobOperations(MetadataService metadata) {
+        this.metadata = metadata;
+        this.store = new JobStore<>(metadata);
+    }
+
+    record ListedJob(
+            String name,
+            String description,
+
+            @Meaning("EVERY_PROCESS, LEADER, LEASE or SHARE.")
+            String ownership,
+
+            boolean pausable,
+
+            @Meaning(
+                    "IDLE, RUNNING, PAUSED, FAILING, INACTIVE if no process reports it, or UNKNOWN before cluster version 6.")
+            String state,
+
+            @Meaning("The nodes that do its work now.") List<String> owners,
+
+            @Meaning("The end of its last reported step. Idle processes report every ten minutes.")
+            String lastRun,
+
+            String lastError,
+            String lastErrorTime,
+            @Meaning("The progress of the current pass.") long done,
+            @Meaning("0 if it is unknown.") long total,
+            String unit,
+
+            @Meaning("Of the current pass; empty if it is unknown.")
+            String expectedEnd,
+
+            List<JobProcess> processes) {}
+
+    record JobProcess(
+            String node,
+
+            @Meaning("STANDBY, IDLE, RUNNING, PAUSED or FAILING.")
+            String state,
+
+            @Meaning("When the process stored this status.") String reported,
+            String lastRun,
+            String lastError,
+            String lastErrorTime,
+            long done,
+            long total,
+            String expectedEnd) {}
+
+    private record NodeReport(String node, JobReport report) {}
+
+    private record NodeStatus(String node, long reportedMillis, JobStatus status) {
+        JobProcess toJson() {
+            return new JobProcess(
+                    node,
+                    status.state().name(),
+                    Times.text(reportedMillis),
+                    Times.textOrNever(status.lastRunMillis()),
+                    status.lastError(),
+                    Times.textOrNever(status.lastErrorMillis()),
+                    status.progress().done(),
+                    status.progress().total(),
+                    Times.textOrNever(status.expectedEndMillis()));
+        }
+    }
+
+    Page<ListedJob> list(AdminRequest request) throws RefusedException, RequestException {
+        return Page.all(describe(
+                Arrays.stream(JobKind.values()).filter(JobKind::isReported).toList()));
+    }
+
+    ListedJob get(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        return describe(List.of(named(request))).getFirst();
+    }
+
+    void pause(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        JobKind kind = named(request);
+        if (!kind.isPausable()) {
+            throw new AdminException(
+                    409,
+                    "JobNotPausable",
+                    "job " + kind.label()
+                            + " cannot be paused, because data, availability or access control depend on it");
+        }
+        store.setPaused(kind, true);
+    }
+
+    void resume(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        store.setPaused(named(request), false);
+    }
+
+    private static JobKind named(AdminRequest request) throws AdminException {
+        String name = request.path("job");
+        return JobKind.named(name)
+                .filter(JobKind::isReported)
+                .orElseThrow(() -> new AdminException(404, "NoSuchJob", "there is no job '" + name + "'"));
+    }
+
+    private List<ListedJob> describe(List<JobKind> kinds) throws RefusedException, RequestException {
+        String unreported = store.isAvailable() ? "INACTIVE" : "UNKNOWN";
+        Collection<String> paused = store.paused();
+        List<NodeReport> reports = reports();
+        return kinds.stream()
+                .map(kind -> describe(kind, reports, paused.contains(kind.label()), unreported))
+                .toList();
+    }
+
+    /** The node of a single-node deployment is on the map as a dataserver. The dataservers of a cluster do not report. */
+    private List<NodeReport> reports() throws RefusedException, RequestException {
+        Collection<Node> all =
+                metadata.query(new ClusterQuery.GetClusterMap()).map().nodes().values();
+        boolean singleNode = all.stream().allMatch(node -> node.role() == Node.Role.DATASERVER);
+        List<NodeReport> reports = new ArrayList<>();
+        for (Node node : all) {
+            if (node.state() == Node.State.UP && (singleNode || node.role() != Node.Role.DATASERVER)) {
+                reports.add(new NodeReport(node.label(), store.report(node.id())));
+            }
+        }
+        reports.sort(Comparator.comparing(NodeReport::node));
+        return reports;
+    }
+
+    private static ListedJob describe(JobKind kind, List<NodeReport> reports, boolean paused, String unreported) {
+        List<NodeStatus> all = reports.stream()
+                .flatMap(one -> one.report().of(kind).stream()
+                        .map(status -> new NodeStatus(one.node(), one.report().millis(), status)))
+                .toList();
+        // The stored pause is newer than the reports.
+        Optional<JobStatus.State> state = paused
+                ? Optional.of(JobStatus.State.PAUSED)
+                : all.stream()
+                        .map(one -> one.status().state())
+                        .filter(one -> one != JobStatus.State.STANDBY)
+                        .map(one -> one == JobStatus.State.PAUSED ? JobStatus.State.IDLE : one)
+                        .max(Comparator.naturalOrder());
+        Optional<JobStatus> failed =
+                all.stream().map(NodeStatus::status).max(Comparator.comparingLong(JobStatus::lastErrorMillis));
+        return new ListedJob(
+                kind.label(),
+                kind.description(),
+                kind.ownership().name(),
+                kind.isPausable(),
+                state.map(Enum::name).orElse(unreported),
+                all.stream()
+                        .filter(one -> owns(one.status()))
+                        .map(NodeStatus::node)
+                        .toList(),
+                latest(all, JobStatus::lastRunMillis),
+                failed.map(JobStatus::lastError).orElse(""),
+                latest(all, JobStatus::lastErrorMillis),
+                all.stream().mapToLong(one -> one.status().progress().done()).sum(),
+                all.stream().mapToLong(one -> one.status().progress().total()).sum(),
+                kind.unit(),
+                paused ? "" : latest(all, JobStatus::expectedEndMillis),
+                all.stream().map(NodeStatus::toJson).toList());
+    }
+
+    /** Every candidate runs a job with a lease, but only the holder has a pass under way. */
+    private static boolean owns(JobStatus status) {
+        return status.kind().ownership() == JobKind.Ownership.LEASE
+                ? status.state() == JobStatus.State.RUNNING
+                        || !status.progress().equals(Job.Amount.UNKNOWN)
+                : status.state() != JobStatus.State.STANDBY;
+    }
+
+    private static String latest(List<NodeStatus> all, ToLongFunction<JobStatus> millis) {
+        return Times.textOrNever(
+                all.stream().map(NodeStatus::status).mapToLong(millis).max().orElse(0));
+    }
+}

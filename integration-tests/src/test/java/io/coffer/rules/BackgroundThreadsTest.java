@@ -1,0 +1,91 @@
+package io.coffer.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import io.coffer.common.job.JobKind;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+/** Repeated background work is a job of the scheduler, unless its class is named here. */
+final class BackgroundThreadsTest {
+    @Test
+    void onlyTheseClassesUseAPeriodicTimer() {
+        assertThat(classesWith(use -> use.getName().matches("schedule(AtFixedRate|WithFixedDelay)")))
+                .containsExactlyInAnyOrder(
+                        "ChunkServer", // Each of them checks the deadlines of its calls, connections or images.
+                        "GroupMembers",
+                        "HttpServer",
+                        "LocalImages",
+                        "PeerConnection",
+                        "RemoteChunkStore",
+                        "RemoteMetadataClient");
+    }
+
+    /** A loop cannot be seen in the dependencies, but its two ingredients can. */
+    @Test
+    void onlyTheseClassesBothStartAThreadAndWait() {
+        Set<String> found = classesWith(use -> isOfThread(use, "ofPlatform|ofVirtual|startVirtualThread|<init>")
+                || use.getTargetOwner().getSimpleName().matches("Executors|Threads"));
+        found.retainAll(classesWith(use ->
+                isOfThread(use, "sleep") || use.getTarget().getFullName().matches(".*\\.(sleep|parkNanos)\\(.*")));
+        assertThat(found)
+                .containsExactlyInAnyOrder(
+                        "JobThread",
+                        "ClusterMapWatch", // It and the next five are the machinery below the jobs.
+                        "HeartbeatSender",
+                        "RaftNode",
+                        "CopySet",
+                        "GroupCopier",
+                        "WriteBuffers",
+                        "Environment", // It and the next keep the lease inside a backup repository.
+                        "Lease",
+                        "AccessLogs", // The rest wait for one task to end.
+                        "BenchRun",
+                        "ChunkServer",
+                        "ClusterMember",
+                        "CopyScrub",
+                        "Disks",
+                        "KernelProbe",
+                        "Rehearsal",
+                        "ServerCommand");
+    }
+
+    @Test
+    void theManualListsEveryJob() {
+        String page = Checkout.read(Checkout.here().root.resolve("docs/operate/jobs.md"));
+        assertThat(page.substring(page.indexOf("## The jobs")).lines().filter(line -> line.startsWith("| `")))
+                .containsExactlyElementsOf(Arrays.stream(JobKind.values())
+                        .filter(JobKind::isReported)
+                        .map(kind -> "| `%s` | %s | %s | %s |"
+                                .formatted(
+                                        kind.label(),
+                                        kind.ownership()
+                                                .name()
+                                                .toLowerCase(Locale.ROOT)
+                                                .replace('_', ' '),
+                                        kind.isPausable() ? "yes" : "no",
+                                        kind.description()))
+                        .toList());
+    }
+
+    private static boolean isOfThread(JavaAccess<?> use, String names) {
+        return use.getTargetOwner().isEquivalentTo(Thread.class)
+                && use.getName().matches(names);
+    }
+
+    private static Set<String> classesWith(Predicate<JavaAccess<?>> use) {
+        Set<String> names = new TreeSet<>();
+        for (JavaClass user : ArchitectureTest.COFFER) {
+            if (user.getAccessesFromSelf().stream().anyMatch(use)) {
+                names.add(user.getName().replaceAll(".*\\.|\\$.*", ""));
+            }
+        }
+        return names;
+    }
+}
