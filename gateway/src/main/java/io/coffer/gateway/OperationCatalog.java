@@ -156,7 +156,7 @@ public final class OperationCatalog {
         offer(new GetObjectAttributes(objects, buckets, encryption), "");
         offer(
                 new CopyObject(objects, buckets, lists, sources, encryption, expiry),
-                WRITE_LIMITS + "; the copy of a multipart object keeps its ETag unless a checksum has to be made");
+                WRITE_LIMITS + "; the copy of a multipart object keeps its ETag unless a checksum has to be computed");
         offer(new DeleteObject(objects, buckets), "no MFA delete");
         offer(new DeleteObjects(objects, buckets, parts.access()), "no MFA delete");
 
@@ -176,7 +176,7 @@ public final class OperationCatalog {
         offer(new UploadPart(objects, buckets, encryption), "");
         offer(
                 new UploadPartCopy(objects, buckets, sources, encryption),
-                "a part made of a range has an ETag that is the MD5 of no bytes, unless a checksum has to be made");
+                "a part made of a range has an ETag that is the MD5 of no bytes, unless a checksum has to be computed");
         offer(new CompleteMultipartUpload(objects, buckets, encryption, expiry), "");
         offer(new AbortMultipartUpload(objects, buckets), "");
         offer(new ListParts(metadata, objects, buckets, expiry), "");
@@ -185,19 +185,18 @@ public final class OperationCatalog {
         offer(new RenameObject(objects, buckets, parts.access()), "in every bucket; both keys in one partition");
         extend(
                 new AppendObject(objects, buckets, described, expiry),
-                "Kontenum, Wasabi: puts the body behind the object, or makes one; an append that is repeated appends again,"
-                        + " unless `x-amz-write-offset-bytes`, Ceph's parameter `position` or `If-Match` says where; see [dialects](dialects.md#appends)");
+                "Kontenum, Wasabi: appends the body to the object, or creates it; a repeated request appends again, unless"
+                        + " `x-amz-write-offset-bytes`, Ceph's parameter `position` or `If-Match` fixes the position; see [dialects](dialects.md#appends)");
 
         extend(
                 new ComposeObject(objects, buckets, described, parts.access(), expiry),
-                "Kontenum, Wasabi: makes an object of up to 1,000 others of the bucket, which the body names in order:"
-                        + " `<ComposeRequest><Component><Name>key</Name></Component>…</ComposeRequest>`, each with an"
-                        + " `<ETag>` that it must have or a `<VersionId>` if you like; encrypted as all of them are, and not with a"
-                        + " customer's key");
+                "Kontenum, Wasabi: creates an object from up to 1,000 others of the bucket, which the body names in order:"
+                        + " `<ComposeRequest><Component><Name>key</Name></Component>…</ComposeRequest>`, each with an optional `<ETag>` or `<VersionId>`;"
+                        + " all must have the same encryption, which cannot be SSE-C");
         extend(
                 new ForceDeleteBucket(buckets, parts.buckets()),
-                "Kontenum, Wasabi: deletes a bucket with all that is in it but what is locked. 204 when it is gone, 202 when"
-                        + " that goes on in the background; needs `s3:ForceDeleteBucket` as well");
+                "Kontenum, Wasabi: deletes a bucket with its contents, except for locked versions; returns 204 when it is gone, or 202 while the"
+                        + " deletion continues in the background; needs `s3:ForceDeleteBucket` as well");
 
         for (Operation tags : new ResourceTags(metadata, buckets, parts.documents(), parts.buckets()).operations()) {
             extend(tags, "Amazon's [S3 Control](dialects.md#other-apis), for the tags of buckets");
