@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the file of an HTML form. The pipeline has turned the form's fields into the headers of a write, and its file into the body; this
- * class adds the response, which a browser shows or follows.
+ * operation adds the response, which a browser shows or follows.
  *
  * @see <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/RESTObjectPOST.html">S3: POST object</a>
  */
