@@ -37,6 +37,9 @@ public final class ServerCommand implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
     private static final Duration METADATA_LOOKS = Duration.ofSeconds(1);
 
+    /** Volume members that lack nothing are compared within about a second. The start does not wait for real repair. */
+    private static final Duration FIRST_COMPARISON = Duration.ofSeconds(5);
+
     /** Requests that are under way get up to 30 seconds. */
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(90);
 
@@ -119,6 +122,7 @@ public final class ServerCommand implements Callable<Integer> {
         server.madeCredentials()
                 .ifPresent(
                         root -> root.introduction(new File(keys, "root"), next).forEach(System.out::println));
+        server.awaitFirstComparison(FIRST_COMPARISON);
         System.out.println("ready: " + server.describeEndpoints());
         if (config.directories().size() > 1) {
             goOnWithoutFailedMetadata(server, environment, signal);

@@ -290,6 +290,25 @@ public final class CofferServer implements AutoCloseable {
         return start(same, environment, AcceptedLosses.NONE, Optional.of(metadataDirectory), hung);
     }
 
+    /**
+     * Waits until repair has compared the volume members, which every start marks as behind. The store serves meanwhile, but its status
+     * would report a healthy store as {@code AT_RISK}.
+     */
+    public void awaitFirstComparison(Duration limit) throws InterruptedException {
+        long deadline = System.nanoTime() + limit.toNanos();
+        while (!closing
+                && deadline - System.nanoTime() > 0
+                && metadata.storedMap().filter(CofferServer::awaitsComparison).isPresent()) {
+            Thread.sleep(50);
+        }
+    }
+
+    private static boolean awaitsComparison(ClusterMap map) {
+        return map.volumes().values().stream()
+                .flatMap(volume -> volume.members().stream())
+                .anyMatch(member -> !member.isCurrent() && map.answers(member.location()));
+    }
+
     public URI s3() {
         return endpoints.s3();
     }

@@ -8,13 +8,17 @@ import io.coffer.common.backup.BackupTarget;
 import io.coffer.common.config.ConfigLoader;
 import io.coffer.common.config.ConfigSource;
 import io.coffer.deploy.backup.BackupPlace;
+import io.coffer.deploy.cli.admin.AdminClient;
 import io.coffer.deploy.config.RootCredentials;
 import io.coffer.deploy.config.ServerConfig;
+import io.coffer.gateway.core.outbound.Trust;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,6 +73,18 @@ final class LaterStartTest {
 
         try (CofferServer server = start(0, VARIABLES)) {
             assertThat(answerTo(server, GIVEN)).contains("there is no bucket");
+        }
+    }
+
+    @Test
+    void aHealthyStoreIsNotReportedAtRiskAfterARestart() throws Exception {
+        start(0, VARIABLES).close();
+
+        try (CofferServer server = start(0, VARIABLES);
+                AdminClient admin = new AdminClient(
+                        server.admin(), GIVEN.accessKey(), GIVEN.secretKey(), Trust.SYSTEM, InstantSource.system())) {
+            server.awaitFirstComparison(Duration.ofMinutes(2));
+            assertThat(admin.get("status").path("redundancy").asString()).isNotEqualTo("AT_RISK");
         }
     }
 
