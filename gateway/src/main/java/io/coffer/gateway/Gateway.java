@@ -109,20 +109,7 @@ public final class Gateway implements Measured {
             Duration metadataDeadline,
             String version,
             String location,
-            CacheSettings cache) {
-        /** Uses the default cache, which is in memory only. */
-        public Settings(
-                S3Settings s3,
-                AuthSettings auth,
-                ObjectWriter.Settings writes,
-                Encryption encryption,
-                Layer switches,
-                Duration metadataDeadline,
-                String version,
-                String location) {
-            this(s3, auth, writes, encryption, switches, metadataDeadline, version, location, CacheSettings.DEFAULT);
-        }
-    }
+            CacheSettings cache) {}
 
     /**
      * The encryption settings.
@@ -181,11 +168,6 @@ public final class Gateway implements Measured {
     /** Returns the custom domains of sites. They are served after {@link #startJobs}. */
     public DomainWatch domains() {
         return features.domains.watch();
-    }
-
-    /** Returns the log in which every protocol records its changes and refusals. */
-    public AuditLog audit() {
-        return access.audit;
     }
 
     /** The authorities whose certificates clients may log in with; none if that is not offered. */

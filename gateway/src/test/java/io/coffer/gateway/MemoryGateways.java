@@ -30,6 +30,7 @@ import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Level;
 import io.coffer.gateway.core.switches.Switch;
+import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 import io.coffer.gateway.store.kms.LocalRootKey;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.object.ObjectWriter;
@@ -88,7 +89,8 @@ public final class MemoryGateways implements AutoCloseable {
                                 .with(Switch.DELIVERY_HOSTS, List.of("{bucket}.cdn.test")),
                         Duration.ofMillis(200),
                         "test",
-                        ""),
+                        "",
+                        CacheSettings.DEFAULT),
                 new Gateway.Parts(
                         metadata,
                         _ -> Optional.empty(),

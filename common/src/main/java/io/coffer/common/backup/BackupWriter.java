@@ -128,16 +128,6 @@ public final class BackupWriter implements Closeable {
         return known;
     }
 
-    /** Bytes of all files so far. Any thread may ask. */
-    public long bytes() {
-        return bytes.get();
-    }
-
-    /** Bytes that the repository didn't have, so far. Any thread may ask. */
-    public long newBytes() {
-        return pieces.newBytes();
-    }
-
     /**
      * Makes the backup count, for good. After a failure it either isn't there or is whole.
      *

@@ -39,10 +39,6 @@ public record HostPort(String host, int port) {
         }
     }
 
-    public HostPort withPort(int newPort) {
-        return new HostPort(host, newPort);
-    }
-
     /** Looks the name up. */
     public InetSocketAddress resolve() {
         return new InetSocketAddress(host, port);

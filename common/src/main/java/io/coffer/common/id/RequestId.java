@@ -9,16 +9,6 @@ public record RequestId(long high, long low) implements Comparable<RequestId> {
         return new RequestId(TimeOrderedId.high(millis, random.nextLong()), random.nextLong());
     }
 
-    /**
-     * Parses the text form.
-     *
-     * @throws IllegalArgumentException if it isn't 32 lower-case hex digits
-     */
-    public static RequestId parse(String text) {
-        long[] words = TimeOrderedId.parse(text);
-        return new RequestId(words[0], words[1]);
-    }
-
     /** Milliseconds since 1970 at which the id was made. */
     public long birthMillis() {
         return TimeOrderedId.birthMillis(high);

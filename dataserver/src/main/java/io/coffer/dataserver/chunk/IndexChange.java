@@ -61,15 +61,6 @@ sealed interface IndexChange {
         }
     }
 
-    /** A record was written and isn't wanted after all. */
-    record Discard(Region region) implements IndexChange {
-        @Override
-        public void addTo(IndexUpdate update) {
-            update.dead(region.place(), region.length());
-            update.settle(region);
-        }
-    }
-
     record Delete(ChunkKey key) implements IndexChange {
         @Override
         public void addTo(IndexUpdate update) throws IndexException {

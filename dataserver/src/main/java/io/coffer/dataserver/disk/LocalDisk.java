@@ -382,10 +382,6 @@ public final class LocalDisk implements AutoCloseable {
         return Math.min(totalBytes(), outside + table.freeBytes() + openSegments.unwrittenBytes());
     }
 
-    public long segmentBytes() {
-        return space.segmentBytes();
-    }
-
     public long nextSequence() {
         return sequence.next();
     }

@@ -1,7 +1,5 @@
 package io.coffer.dataserver.format;
 
-import io.coffer.common.chunk.ChunkDescriptor;
-
 /** The bounds of the dataserver. */
 public final class DataserverLimits {
     /** A segment of a large disk; the unit in which space is preallocated and recycled. */
@@ -129,9 +127,6 @@ public final class DataserverLimits {
 
     /** ... and no more than this. */
     public static final long MAX_RESERVE_BYTES = 64L << 30;
-
-    /** The longest record: a chunk of the greatest length with its table. */
-    public static final long MAX_RECORD_BYTES = RecordLayout.recordBytes(ChunkDescriptor.MAX_LENGTH);
 
     private DataserverLimits() {}
 }

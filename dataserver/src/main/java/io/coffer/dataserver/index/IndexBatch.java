@@ -68,10 +68,6 @@ public final class IndexBatch {
         return this;
     }
 
-    public boolean isEmpty() {
-        return changes.isEmpty();
-    }
-
     List<IndexTable.Change> changes() {
         return changes;
     }

@@ -88,10 +88,6 @@ final class ServerConnection implements FrameReceiver {
         return channel.remoteAddress();
     }
 
-    int openStreams() {
-        return streams.size();
-    }
-
     /** Takes no new requests. */
     void drain() {
         draining = true;

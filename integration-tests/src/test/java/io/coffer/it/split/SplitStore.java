@@ -39,6 +39,7 @@ import io.coffer.gateway.core.http.HttpLimits;
 import io.coffer.gateway.core.http.HttpServer;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
+import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 import io.coffer.gateway.store.kms.LocalRootKey;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.object.ObjectWriter;
@@ -157,7 +158,8 @@ final class SplitStore implements AutoCloseable {
                         switches,
                         TIMEOUT,
                         "test",
-                        ""),
+                        "",
+                        CacheSettings.DEFAULT),
                 new Gateway.Parts(
                         meta.client(),
                         node -> Optional.of(chunks),

@@ -11,10 +11,6 @@ public record LogPosition(long term, long index) {
     /** Before the first entry. */
     public static final LogPosition NONE = new LogPosition(0, -1);
 
-    static LogPosition of(TermIndex at) {
-        return new LogPosition(at.getTerm(), at.getIndex());
-    }
-
     TermIndex toTermIndex() {
         return TermIndex.valueOf(term, index);
     }

@@ -68,10 +68,6 @@ public final class MetadataEndpoint implements Closeable {
         return new MetadataEndpoint(server, calls, groupCalls);
     }
 
-    public int port() {
-        return server.getPort();
-    }
-
     @Override
     public void close() {
         server.shutdown();

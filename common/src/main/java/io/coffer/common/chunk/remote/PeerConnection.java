@@ -289,8 +289,4 @@ final class PeerConnection implements FrameReceiver {
             channel.eventLoop().execute(() -> close(why));
         }
     }
-
-    int openStreams() {
-        return streams.size();
-    }
 }

@@ -48,10 +48,6 @@ public record Session(
             tags = Sorted.map(tags);
             context = Map.copyOf(context);
         }
-
-        public boolean hasPolicies() {
-            return !policy.isEmpty() || !policyIds.isEmpty();
-        }
     }
 
     @Override

@@ -5,10 +5,6 @@ import io.coffer.proto.metadata.IdentityMessages;
 /** A part of the cluster that its own administrators look after. All keys of its accounts are refused while it is disabled. */
 public record Tenant(String name, String description, boolean enabled, long createdMillis) {
 
-    public Tenant withDescription(String now) {
-        return new Tenant(name, now, enabled, createdMillis);
-    }
-
     public Tenant withEnabled(boolean now) {
         return new Tenant(name, description, now, createdMillis);
     }

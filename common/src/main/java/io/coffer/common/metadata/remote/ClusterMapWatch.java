@@ -13,7 +13,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,23 +52,6 @@ public final class ClusterMapWatch implements Closeable {
     /** Has a listener called with every newer map from now on. */
     public void listen(Consumer<ClusterMap> listener) {
         listeners.add(listener);
-    }
-
-    /** Waits for a map; empty if none like it came in time. */
-    public Optional<ClusterMap> await(Predicate<ClusterMap> wanted, Duration atMost) throws InterruptedException {
-        long left = atMost.toNanos();
-        lock.lockInterruptibly();
-        try {
-            while (!wanted.test(map)) {
-                if (left <= 0) {
-                    return Optional.empty();
-                }
-                left = changed.awaitNanos(left);
-            }
-            return Optional.of(map);
-        } finally {
-            lock.unlock();
-        }
     }
 
     private void run() {

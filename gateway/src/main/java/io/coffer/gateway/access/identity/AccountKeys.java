@@ -46,10 +46,6 @@ public final class AccountKeys {
         }
     }
 
-    public List<Account> accounts() throws RefusedException, RequestException {
-        return metadata.query(new AccountQuery.ListAccounts()).accounts();
-    }
-
     /** @param account whose, or null for all */
     public List<AccessKey> keys(@Nullable AccountId account) throws RefusedException, RequestException {
         return metadata.query(new AccountQuery.ListAccessKeys(account)).keys();

@@ -4,8 +4,6 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.UriEncoding;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Decoded query parameters in the order they were sent; names are case-sensitive. Immutable. */
@@ -76,12 +74,6 @@ public final class QueryParameters {
             }
         }
         return values;
-    }
-
-    public Set<String> names() {
-        Set<String> names = new TreeSet<>();
-        parameters.forEach(parameter -> names.add(parameter.name()));
-        return names;
     }
 
     public List<Parameter> list() {

@@ -95,10 +95,6 @@ public final class WriteRequest {
         return EncryptionHeaders.any(headers);
     }
 
-    public boolean asksForAcl() {
-        return AclRequest.isIn(headers);
-    }
-
     /** Whether the list takes a permission of its own: {@code private} and {@code bucket-owner-full-control} do not. */
     public boolean asksToGrant() {
         return AclRequest.grantsToOthers(headers);

@@ -146,12 +146,7 @@ public final class AdminService implements ExchangeHandler {
         if (answer.body().hasRemaining()) {
             headers.add("Content-Type", answer.type());
         }
-        ResponseHead head = new ResponseHead(answer.status(), headers.build());
-        if (exchange.head().method().equals("HEAD")) {
-            exchange.respondHead(head, answer.body().remaining());
-        } else {
-            exchange.respond(head, answer.body());
-        }
+        exchange.send(new ResponseHead(answer.status(), headers.build()), answer.body());
     }
 
     private Answer answer(Exchange exchange, String requestId, AuditNotes audit, Ticket ticket)

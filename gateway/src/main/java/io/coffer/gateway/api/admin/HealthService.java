@@ -5,20 +5,15 @@ import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.http.ResponseHead;
-import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * {@code /healthz}, {@code /readyz} and {@code /metrics}, for anybody who reaches the port, of a process that has nothing else to say
  * over HTTP. Thread-safe.
  */
 public final class HealthService implements ExchangeHandler {
-    private static final Logger LOG = LoggerFactory.getLogger(HealthService.class);
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -66,15 +61,6 @@ public final class HealthService implements ExchangeHandler {
                 .add("Cache-Control", "no-store")
                 .add("Content-Type", answer.type())
                 .build();
-        ByteBuffer body = StandardCharsets.UTF_8.encode(answer.text());
-        try {
-            if (head.method().equals("HEAD")) {
-                exchange.respondHead(new ResponseHead(answer.status(), headers), body.remaining());
-            } else {
-                exchange.respond(new ResponseHead(answer.status(), headers), body);
-            }
-        } catch (IOException e) {
-            LOG.debug("an answer about health broke off", e);
-        }
+        exchange.send(new ResponseHead(answer.status(), headers), StandardCharsets.UTF_8.encode(answer.text()));
     }
 }

@@ -16,7 +16,6 @@ import io.coffer.gateway.core.http.RequestBodyException;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.http.ResponseHead;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
@@ -200,20 +199,14 @@ public final class KeystoneService implements FrontEnd {
                 .addAll(answer.headers())
                 .build();
         ResponseHead head = new ResponseHead(answer.status(), headers);
+        if (document != null) {
+            exchange.send(head, StandardCharsets.UTF_8.encode(document + "\n"));
+            return;
+        }
         try {
-            if (document == null) {
-                exchange.respondHead(head, -1);
-            } else if (exchange.head().method().equals("HEAD")) {
-                exchange.respondHead(head, bytes(document).remaining());
-            } else {
-                exchange.respond(head, bytes(document));
-            }
+            exchange.respondHead(head, -1);
         } catch (IOException e) {
             LOG.debug("an answer of Keystone's API broke off", e);
         }
-    }
-
-    private static ByteBuffer bytes(ObjectNode document) {
-        return StandardCharsets.UTF_8.encode(document + "\n");
     }
 }

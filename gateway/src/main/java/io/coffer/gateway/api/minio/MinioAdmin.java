@@ -178,15 +178,6 @@ public final class MinioAdmin implements ExchangeHandler {
         if (answer.body().hasRemaining()) {
             headers.add("Content-Type", answer.type());
         }
-        ResponseHead head = new ResponseHead(answer.status(), headers.build());
-        try {
-            if (exchange.head().method().equals("HEAD")) {
-                exchange.respondHead(head, answer.body().remaining());
-            } else {
-                exchange.respond(head, answer.body());
-            }
-        } catch (IOException e) {
-            LOG.debug("an answer to a client of MinIO broke off", e);
-        }
+        exchange.send(new ResponseHead(answer.status(), headers.build()), answer.body());
     }
 }

@@ -10,15 +10,12 @@ import io.coffer.gateway.core.http.FrontEnd;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.http.ResponseHead;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The two front ends for MinIO's health routes and its admin protocol at the S3 address. All other requests go on to S3, also those
@@ -26,8 +23,6 @@ import org.slf4j.LoggerFactory;
  * would not obey. It names no region, or its signer has no such bucket to address. Thread-safe.
  */
 public final class MinioRequests {
-    private static final Logger LOG = LoggerFactory.getLogger(MinioRequests.class);
-
     private static final String HEALTH = "/minio/health/";
 
     /** {@code KEY/DATE/REGION/s3/aws4_request} with nothing for the region. */
@@ -57,7 +52,7 @@ public final class MinioRequests {
             return false;
         }
         Optional<ResponseHead> health = health(head);
-        health.ifPresent(answer -> respond(exchange, answer));
+        health.ifPresent(answer -> exchange.send(answer, ByteBuffer.allocate(0)));
         return health.isPresent();
     }
 
@@ -103,17 +98,5 @@ public final class MinioRequests {
     static boolean lacksRegion(Request request) {
         String authorization = request.headers().first("Authorization");
         return authorization != null && NO_REGION.matcher(authorization).find();
-    }
-
-    private static void respond(Exchange exchange, ResponseHead head) {
-        try {
-            if (exchange.head().method().equals("HEAD")) {
-                exchange.respondHead(head, 0);
-            } else {
-                exchange.respond(head, ByteBuffer.allocate(0));
-            }
-        } catch (IOException e) {
-            LOG.debug("an answer to a client of MinIO broke off", e);
-        }
     }
 }

@@ -41,11 +41,6 @@ public enum CannedAcl {
         return Optional.empty();
     }
 
-    /** As headers have it. */
-    public String text() {
-        return text;
-    }
-
     /**
      * The grants it stands for.
      *

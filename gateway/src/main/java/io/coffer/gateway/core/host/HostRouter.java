@@ -3,6 +3,9 @@ package io.coffer.gateway.core.host;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.ExchangeHandler;
 import io.coffer.gateway.core.http.FrontEnd;
+import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.core.http.ResponseHead;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -28,7 +31,10 @@ public final class HostRouter implements FrontEnd {
 
     /** Returns the handler of a listener that serves nothing but delivery hosts and websites. */
     public ExchangeHandler withoutS3() {
-        return before(NoSuchHost::answer);
+        ResponseHead head =
+                new ResponseHead(404, Headers.of("Content-Type", "text/plain", "Cache-Control", "no-store"));
+        return before(exchange ->
+                exchange.send(head, StandardCharsets.US_ASCII.encode("Nothing is served at this host name.\n")));
     }
 
     @Override

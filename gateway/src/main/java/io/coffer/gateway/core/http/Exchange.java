@@ -2,6 +2,7 @@ package io.coffer.gateway.core.http;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.slf4j.LoggerFactory;
 
 /** A request and its response. Exactly one of {@link #respond} and {@link #begin} is called, once. */
 public interface Exchange {
@@ -18,6 +19,19 @@ public interface Exchange {
 
     /** Sends a response with no body that names the length a GET would have; -1 names none. */
     void respondHead(ResponseHead head, long length) throws IOException;
+
+    /** Sends a whole response, or only its head to a HEAD request. A client that has gone away is no error. */
+    default void send(ResponseHead head, ByteBuffer body) {
+        try {
+            if (head().method().equals("HEAD")) {
+                respondHead(head, body.remaining());
+            } else {
+                respond(head, body);
+            }
+        } catch (IOException e) {
+            LoggerFactory.getLogger(Exchange.class).debug("a response broke off", e);
+        }
+    }
 
     /**
      * Starts a response; its head goes out together with the first bytes.

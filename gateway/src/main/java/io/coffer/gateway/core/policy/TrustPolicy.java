@@ -1,15 +1,12 @@
 package io.coffer.gateway.core.policy;
 
 import io.coffer.gateway.core.error.RequestException;
-import java.util.Set;
 
 /** The policy that says who may assume a role. {@link Evaluator#assume} asks it. Immutable, thread-safe. */
 public final class TrustPolicy {
-    private final String text;
     private final Statements statements;
 
-    private TrustPolicy(String text, Statements statements) {
-        this.text = text;
+    private TrustPolicy(Statements statements) {
         this.statements = statements;
     }
 
@@ -20,7 +17,7 @@ public final class TrustPolicy {
      */
     public static TrustPolicy parse(String text) throws RequestException {
         try {
-            return new TrustPolicy(text, PolicyDocument.read(text, PolicyDocument.Kind.TRUST));
+            return new TrustPolicy(PolicyDocument.read(text, PolicyDocument.Kind.TRUST));
         } catch (RequestException e) {
             throw Malformed.document(e);
         }
@@ -31,18 +28,8 @@ public final class TrustPolicy {
         try {
             return parse(text);
         } catch (RequestException e) {
-            return new TrustPolicy(text, Statements.unreadable());
+            return new TrustPolicy(Statements.unreadable());
         }
-    }
-
-    /** As the client wrote it. */
-    public String text() {
-        return text;
-    }
-
-    /** All that it names as principals. */
-    public Set<PrincipalName> principals() {
-        return statements.principals();
     }
 
     Statements statements() {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -66,16 +65,6 @@ record Values<T>(String description, boolean isList, Function<String, T> parser,
     static Values<Integer> number(int least, int most) {
         String range = most == Integer.MAX_VALUE ? least + " or more" : least + " to " + most;
         return new Values<>(range, false, text -> number(text, least, most, range), String::valueOf);
-    }
-
-    /** The same values, if they pass a further check. */
-    Values<T> checked(Consumer<T> check) {
-        Function<String, T> checking = text -> {
-            T value = parser.apply(text);
-            check.accept(value);
-            return value;
-        };
-        return new Values<>(description, isList, checking, printer);
     }
 
     /** {@code HTTPS_ONLY} is {@code https-only}. */

@@ -149,9 +149,4 @@ public final class BucketCache {
                 && known.bucket.settings().revision() > found.bucket.settings().revision();
         return overtaken ? known : found;
     }
-
-    /** Drops the entry, so that the next {@link #getCached} fetches the bucket again. */
-    public void forget(String qualifiedName) {
-        seen.remove(BucketName.parse(qualifiedName).folded());
-    }
 }

@@ -28,6 +28,7 @@ import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
+import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 import io.coffer.gateway.store.kms.LocalRootKey;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.object.ObjectWriter;
@@ -92,7 +93,8 @@ abstract class DeliveryFixture {
                         switches,
                         Duration.ofSeconds(5),
                         "test",
-                        ""),
+                        "",
+                        CacheSettings.DEFAULT),
                 new Gateway.Parts(
                         group,
                         _ -> Optional.empty(),

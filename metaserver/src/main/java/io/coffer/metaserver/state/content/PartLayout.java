@@ -127,19 +127,6 @@ public final class PartLayout {
         return new Placed(group.firstNumber() + skipped, offsets[low] + skipped * group.size(), group.size());
     }
 
-    /** How many parts have a number of at most {@code number}. */
-    public int countUpTo(int number) {
-        int parts = 0;
-        for (int i = 0; i < groups.size(); i++) {
-            Group group = groups.get(i);
-            if (group.firstNumber() > number) {
-                break;
-            }
-            parts = positions[i] + Math.min(group.count(), number - group.firstNumber() + 1);
-        }
-        return parts;
-    }
-
     @Override
     public boolean equals(Object other) {
         return other instanceof PartLayout layout && groups.equals(layout.groups);

@@ -2,8 +2,6 @@ package io.coffer.gateway.api.iam.query;
 
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.audit.AuditEvent;
-import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.sender.Identity;
 import java.util.Set;
 
 /** One request of the query protocol, as its action sees it. Used by the request's own thread. */
@@ -62,11 +60,6 @@ public final class QueryCall {
 
     public Parameters parameters() {
         return parameters;
-    }
-
-    /** Who signed the request. */
-    public Identity.Signed signer() throws RequestException {
-        return request.requireSigned("This action needs a signature.");
     }
 
     /** Tells the audit log what the call is about, as soon as that is known. */

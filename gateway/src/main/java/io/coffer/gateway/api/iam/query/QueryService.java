@@ -223,10 +223,6 @@ public final class QueryService implements FrontEnd {
                 "text/xml",
                 "Cache-Control",
                 "no-store");
-        try {
-            exchange.respond(new ResponseHead(status, headers), document);
-        } catch (IOException e) {
-            LOG.debug("an answer of IAM or STS broke off", e);
-        }
+        exchange.send(new ResponseHead(status, headers), document);
     }
 }
