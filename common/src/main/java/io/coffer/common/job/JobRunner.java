@@ -100,7 +100,8 @@ final class JobRunner {
             failuresInARow = 0;
             return job.idleDelay.get();
         }
-        if (store != null && isPaused(store)) {
+        // A former leader drops its state at once, even if it is paused or cut off from the system group.
+        if (owner && store != null && isPaused(store)) {
             Pass halted = pass;
             pass = halted == null ? null : new Pass(halted.sinceNanos, null, halted.amount, 0);
             failuresInARow = 0;

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scheduler's decisions, in manual time. */
 final class JobRunnerTest {
@@ -196,6 +198,19 @@ final class JobRunnerTest {
         run(10, scan);
         assertThat(scan.steps).isEqualTo(20);
         assertThat(scan.runner.status().expectedEndMillis()).isEqualTo(time.millis() + 80_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFormerLeaderDropsItsStateEvenIfItIsPausedOrCutOff(boolean cutOff) throws Exception {
+        Scan scan = new Scan(true);
+        run(10, scan);
+        store.setPaused(JobKind.ORPHAN_SCAN, !cutOff);
+        values.unavailable = cutOff;
+        scan.leads = false;
+        run(5, scan);
+        assertThat(scan.next).isZero();
+        assertThat(scan.visited).hasSize(10);
     }
 
     @Test
