@@ -238,7 +238,7 @@ final class LifecycleEngine implements Step, Resumable {
     }
 
     private void proceed(Active current) throws MetadataUnavailableException, InterruptedException {
-        if (!groups.leads(current.of().partition().group()) || current.scan().readsNext() && isOutdated(current)) {
+        if (!groups.leads(current.of().partition().group()) || isOutdated(current)) {
             return;
         }
         try {
@@ -256,7 +256,7 @@ final class LifecycleEngine implements Step, Resumable {
         }
     }
 
-    /** Whether its rules don't hold any more: they are asked for again with every page. */
+    /** Whether its rules have changed. They are read before every step, because the job may have been paused with removals left. */
     private boolean isOutdated(Active current) throws MetadataUnavailableException, InterruptedException {
         return document(current.of().bucket().id())
                 .filter(document -> document.revision() == current.pass().revision())

@@ -100,8 +100,8 @@ final class LifecycleScan {
         return completeKey;
     }
 
-    /** Whether it has still to read a page, for which the rules should still hold. */
-    boolean readsNext() {
+    /** Whether the work of the last page is done. */
+    private boolean readsNext() {
         return removals.isEmpty() && lastRemovals.isEmpty() && aborts.isEmpty();
     }
 

@@ -304,16 +304,18 @@ final class LifecycleEngineTest {
         assertThat(objects()).isZero();
     }
 
-    @Test
-    void rulesThatWereTakenBackAreNotGoneOnWith() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRuleThatIsWithdrawnInTheMiddleOfAPageRemovesNothingMore(boolean deleted) throws Exception {
         put(2100);
         time.advance(Duration.ofMillis(2 * DAY));
         while (objects() > 1500) {
             engine.run();
         }
-        store(rules(9));
+        metadata.tell(
+                new BucketCommand.SetBucketDocument(bucket.id(), DocumentKind.LIFECYCLE, deleted ? null : rules(9)));
         runAll();
-        assertThat(objects()).as("behind the page that was read").isEqualTo(1100);
+        assertThat(objects()).isEqualTo(1500);
     }
 
     @Test
