@@ -41,10 +41,15 @@ final class ExportedPolicy {
 
     /** The policy of users, groups or a key. */
     static ExportedPolicy ofIdentity(JsonNode exported) {
-        String text = exported.toString();
-        String named = USER_ID.matcher(text).replaceAll("aws:username");
+        JsonNode prepared = exported.deepCopy();
+        boolean lossless = removeRepeatedUserIds(prepared);
+        String named = USER_ID.matcher(prepared.toString()).replaceAll("aws:username");
         ExportedPolicy policy = new ExportedPolicy(JsonReader.checkedTree(named));
-        if (!named.equals(text)) {
+        if (!lossless) {
+            policy.obstacle = Optional.of(
+                    "A condition has different values for aws:userid and aws:username, which are one key here.");
+        }
+        if (!named.equals(exported.toString())) {
             policy.remarks.add("aws:userid became aws:username, which has the value that MinIO gave it.");
         }
         for (MinioStatement statement : MinioStatement.allOf(policy.document)) {
@@ -55,6 +60,17 @@ final class ExportedPolicy {
         policy.noteAdditions();
         policy.remarks.addAll(lostRequests(policy.document));
         return policy;
+    }
+
+    /** Removes {@code aws:userid} where renaming it would repeat a key. Returns false if a condition is lost by that. */
+    private static boolean removeRepeatedUserIds(JsonNode policy) {
+        boolean lossless = true;
+        for (JsonNode block : policy.findParents("aws:userid")) {
+            if (block.has("aws:username")) {
+                lossless &= block.path("aws:username").equals(block.asObject().remove("aws:userid"));
+            }
+        }
+        return lossless;
     }
 
     /** The policy of a bucket, which MinIO applies to anonymous requests only. */
