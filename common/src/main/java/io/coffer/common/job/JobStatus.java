@@ -26,8 +26,8 @@ public record JobStatus(
         FAILING
     }
 
-    /** Times advance in an idle cluster too, so they are no reason to store a report. */
+    /** Times advance in an idle cluster too, so they are no reason to store a report. The first run is one, or a working job shows as never run. */
     JobStatus withoutTimes() {
-        return new JobStatus(kind, state, 0, progress, 0, 0, lastError);
+        return new JobStatus(kind, state, Long.signum(lastRunMillis), progress, 0, 0, lastError);
     }
 }

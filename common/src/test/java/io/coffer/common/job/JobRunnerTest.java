@@ -242,6 +242,20 @@ final class JobRunnerTest {
     }
 
     @Test
+    void theFirstRunOfANewLeaderIsReportedAtOnce() throws Exception {
+        JobRunner runner = runner(
+                Job.every(JobKind.MEMBER_REPLACEMENT, SECOND, () -> {}).forLeaderOf(() -> List.of(GroupId.SYSTEM)));
+        Reporter reporter = new Reporter(store, NODE, () -> List.of(runner.status()), time, time);
+        reporter.run();
+        assertThat(store.report(NODE).jobs().getFirst().lastRunMillis()).isZero();
+
+        time.advance(Reporter.CHECK_EVERY);
+        runner.runDue();
+        reporter.run();
+        assertThat(store.report(NODE).jobs().getFirst().lastRunMillis()).isEqualTo(time.millis());
+    }
+
+    @Test
     void anIdleProcessReportsRarelyAndAChangeAtOnce() throws Exception {
         boolean[] fails = {false};
         JobRunner runner = runner(Job.every(JobKind.KEY_USAGE, SECOND, () -> {
