@@ -158,9 +158,8 @@ final class JobOperations {
         Optional<JobStatus.State> state = paused
                 ? Optional.of(JobStatus.State.PAUSED)
                 : all.stream()
-                        .map(one -> one.status().state())
+                        .map(one -> withoutPause(one.status()))
                         .filter(one -> one != JobStatus.State.STANDBY)
-                        .map(one -> one == JobStatus.State.PAUSED ? JobStatus.State.IDLE : one)
                         .max(Comparator.naturalOrder());
         Optional<JobStatus> failed =
                 all.stream().map(NodeStatus::status).max(Comparator.comparingLong(JobStatus::lastErrorMillis));
@@ -182,6 +181,14 @@ final class JobOperations {
                 kind.unit(),
                 paused ? "" : latest(all, JobStatus::expectedEndMillis),
                 all.stream().map(NodeStatus::toJson).toList());
+    }
+
+    /** A report may still show a pause that has ended. The process then continues its unfinished pass, if it has one. */
+    private static JobStatus.State withoutPause(JobStatus status) {
+        if (status.state() != JobStatus.State.PAUSED) {
+            return status.state();
+        }
+        return status.progress().equals(Job.Amount.UNKNOWN) ? JobStatus.State.IDLE : JobStatus.State.RUNNING;
     }
 
     /** Every candidate runs a job with a lease, but only the holder has a pass under way. */
