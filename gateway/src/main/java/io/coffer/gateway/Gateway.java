@@ -209,8 +209,8 @@ public final class Gateway implements Measured {
         jobs.add(store.rootKeys.job());
         jobs.add(new PurgeOrders(store.metadata).job(features.cache));
         access.federation.job(share).ifPresent(jobs::add);
-        if (store.keys.isOffered()) { // Without a root key nothing can be unwrapped, so other gateways do the
-            // features.rewraps.
+        // Without a root key nothing can be unwrapped, so other gateways do the rewraps.
+        if (store.keys.isOffered()) {
             jobs.add(features.rewraps.job(self));
         }
         AutoCloseable logs = features.accessLogs.start(scheduler, home, share);
