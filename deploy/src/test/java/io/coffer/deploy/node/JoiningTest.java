@@ -14,7 +14,7 @@ import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
 import io.coffer.metaserver.MetaServerIdentity;
-import io.coffer.metaserver.admission.FirstMetaserver;
+import io.coffer.metaserver.join.FirstMetaserver;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -1,4 +1,4 @@
-package io.coffer.metaserver.admission;
+package io.coffer.metaserver.join;
 
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.ClusterId;

@@ -1,4 +1,4 @@
-package io.coffer.gateway.feature.plan;
+package io.coffer.gateway.feature.durability;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;

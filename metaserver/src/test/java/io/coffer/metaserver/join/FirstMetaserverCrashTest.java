@@ -1,4 +1,4 @@
-package io.coffer.metaserver.admission;
+package io.coffer.metaserver.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,7 +12,7 @@ import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.time.WallClock;
-import io.coffer.metaserver.admission.FirstMetaserver.Founded;
+import io.coffer.metaserver.join.FirstMetaserver.Founded;
 import io.coffer.metaserver.memory.MemoryMetadata;
 import java.io.IOException;
 import java.security.SecureRandom;

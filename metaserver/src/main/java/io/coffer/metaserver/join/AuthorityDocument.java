@@ -1,4 +1,4 @@
-package io.coffer.metaserver.admission;
+package io.coffer.metaserver.join;
 
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.MetadataClient;

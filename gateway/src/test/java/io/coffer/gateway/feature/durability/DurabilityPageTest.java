@@ -1,4 +1,4 @@
-package io.coffer.gateway.feature.plan;
+package io.coffer.gateway.feature.durability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

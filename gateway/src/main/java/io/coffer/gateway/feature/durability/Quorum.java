@@ -1,4 +1,4 @@
-package io.coffer.gateway.feature.plan;
+package io.coffer.gateway.feature.durability;
 
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.coffer.metaserver.admission;
+package io.coffer.metaserver.join;
 
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
