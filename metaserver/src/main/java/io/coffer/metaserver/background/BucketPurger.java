@@ -1,10 +1,12 @@
 package io.coffer.metaserver.background;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
+import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.BucketCommand.FinishBucketDeletion;
@@ -14,11 +16,12 @@ import io.coffer.common.metadata.bucket.Partition;
 import io.coffer.common.metadata.bucket.PartitionCommand.ClosePartition;
 import io.coffer.common.metadata.bucket.PartitionCommand.ReopenPartition;
 import io.coffer.common.metadata.bucket.Purge;
+import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.object.ObjectCommand.PurgePartition;
 import io.coffer.common.metadata.object.PurgedReply;
 import io.coffer.common.time.WallClock;
 import java.nio.ByteBuffer;
-import java.util.Optional;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +50,11 @@ final class BucketPurger implements Step {
     /** A purge under way. */
     private static final class Work {
         final Bucket bucket;
+        final long begunMillis;
+
+        /** Identifies the purge to the partitions; 0 before cluster version 6. */
+        final long fence;
+
         int partition;
         ByteBuffer after = START;
         long versions;
@@ -54,11 +62,17 @@ final class BucketPurger implements Step {
         long kept;
         long notedMillis;
 
-        Work(Purge purge, long nowMillis) {
+        Work(Purge purge, boolean fenced, long nowMillis) {
             bucket = purge.bucket();
+            begunMillis = purge.begunMillis();
+            fence = fenced ? begunMillis : 0;
             versions = purge.versions();
             bytes = purge.bytes();
             notedMillis = nowMillis;
+        }
+
+        boolean isOf(Purge purge) {
+            return purge.bucket().id().equals(bucket.id()) && purge.begunMillis() == begunMillis;
         }
 
         NotePurge note(boolean ended) {
@@ -72,15 +86,19 @@ final class BucketPurger implements Step {
             work = null;
             return Progress.DONE;
         }
+        // Read before every step, because another leader may have ended the purge while this process was frozen.
+        List<Purge> ordered = calls.ask(GroupId.SYSTEM, new ListPurges()).purges().stream()
+                .filter(purge -> !purge.ended())
+                .toList();
         Work current = work;
-        if (current == null) {
-            Optional<Purge> next = calls.ask(GroupId.SYSTEM, new ListPurges()).purges().stream()
-                    .filter(purge -> !purge.ended())
-                    .findFirst();
-            if (next.isEmpty()) {
+        if (current == null || ordered.stream().noneMatch(current::isOf)) {
+            work = null;
+            if (ordered.isEmpty()) {
                 return Progress.DONE;
             }
-            current = new Work(next.get(), clock.millis());
+            int version =
+                    calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version();
+            current = new Work(ordered.getFirst(), version >= KnownVersions.DISK_FAULTS, clock.millis());
             work = current;
             LOG.info("deleting all that is in bucket {}", current.bucket.qualifiedName());
         }
@@ -106,9 +124,7 @@ final class BucketPurger implements Step {
             return;
         }
         Partition partition = current.bucket.partitions().get(current.partition);
-        PurgedReply purged = calls.tell(
-                partition.group(),
-                new PurgePartition(current.bucket.id(), partition.id(), current.after, Limits.PURGED_PER_STEP));
+        PurgedReply purged = purge(current, partition);
         current.versions += purged.versions();
         current.bytes += purged.bytes();
         current.kept += purged.kept();
@@ -124,6 +140,22 @@ final class BucketPurger implements Step {
         }
     }
 
+    private PurgedReply purge(Work current, Partition partition)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        try {
+            return calls.tell(
+                    partition.group(),
+                    new PurgePartition(
+                            current.bucket.id(), partition.id(), current.after, Limits.PURGED_PER_STEP, current.fence));
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.PRECONDITION_FAILED) {
+                throw e;
+            }
+            // An earlier attempt has found a locked version, and has reopened this partition.
+            return new PurgedReply(0, 0, current.kept == 0 ? 1 : 0, START);
+        }
+    }
+
     private void end(Work current) throws MetadataUnavailableException, RefusedException, InterruptedException {
         BucketId bucket = current.bucket.id();
         if (current.kept == 0) {
@@ -136,7 +168,7 @@ final class BucketPurger implements Step {
             return;
         }
         for (Partition partition : current.bucket.partitions()) {
-            calls.tell(partition.group(), new ReopenPartition(bucket, partition.id()));
+            calls.tell(partition.group(), new ReopenPartition(bucket, partition.id(), current.fence));
         }
         calls.tell(GroupId.SYSTEM, current.note(true));
         LOG.warn("bucket {} stays, with what is locked in it: {}", current.bucket.qualifiedName(), told(current));

@@ -216,7 +216,7 @@ public final class RestoredMetadata implements AutoCloseable {
                     tx,
                     stamp,
                     new RequestId(0, 0),
-                    new PurgePartition(unknown.bucket(), unknown.partition().id(), after, PURGED_AT_ONCE));
+                    new PurgePartition(unknown.bucket(), unknown.partition().id(), after, PURGED_AT_ONCE, 0));
             tx.put(Tables.NUMBERS, Tables.CLOCK, stamp.end());
             store.commit(tx, store.applied());
             after = ((PurgedReply) reply).last();

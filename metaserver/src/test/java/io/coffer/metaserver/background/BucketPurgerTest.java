@@ -1,6 +1,7 @@
 package io.coffer.metaserver.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
@@ -33,6 +34,8 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class BucketPurgerTest {
     private static final GroupId ONE = new GroupId(1);
@@ -143,10 +146,53 @@ final class BucketPurgerTest {
     }
 
     @Test
-    void aCrashBetweenAnyTwoCallsIsMadeGood() throws Exception {
-        for (int failing = 0; failing < 24; failing++) {
+    void aFrozenLeaderDoesNotEmptyABucketThatItsSuccessorHasReopened() throws Exception {
+        put("z", 1, HELD);
+        BucketPurger frozen = purger();
+        frozen.run();
+        run(purger());
+        put("c", 5, VersionLock.NONE);
+
+        run(frozen);
+
+        assertThat(cluster.isOpen(LOW)).isTrue();
+        assertThat(metadata.ask(ONE, new GetUsage(new PartitionRef(BUCKET, LOW.id(), 1)))
+                        .versions())
+                .isEqualTo(5);
+    }
+
+    @Test
+    void aCommandThatArrivesAfterItsPurgeHasEndedDeletesNothing() throws Exception {
+        cluster.upgrade();
+        put("z", 1, HELD);
+        run(purger());
+        ObjectCommand.PurgePartition late = metadata.commands().stream()
+                .filter(ObjectCommand.PurgePartition.class::isInstance)
+                .map(ObjectCommand.PurgePartition.class::cast)
+                .findFirst()
+                .orElseThrow();
+        put("c", 5, VersionLock.NONE);
+
+        assertThatThrownBy(() -> cluster.calls().tell(ONE, late)).hasMessageContaining("this purge has ended");
+        assertThat(metadata.ask(ONE, new GetUsage(new PartitionRef(BUCKET, LOW.id(), 1)))
+                        .versions())
+                .isEqualTo(5);
+
+        time.advance(Duration.ofSeconds(1));
+        metadata.tell(new BucketCommand.BeginPurge(BUCKET));
+        run(purger());
+        assertThat(purges().getFirst().versions()).as("a later purge works").isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCrashBetweenAnyTwoCallsIsRecovered(boolean upgraded) throws Exception {
+        for (int failing = 0; failing < 48; failing++) {
             cluster.loseMetadata();
             fill();
+            if (upgraded) {
+                cluster.upgrade();
+            }
             put("b", failing % 3, HELD);
             cluster.crashAt(failing);
             try {

@@ -353,7 +353,7 @@ class RaftLogEntryFormatTest {
                                         OWNER,
                                         null),
                                 new ObjectCommand.PurgePartition(
-                                        bucket, new PartitionId(3), ByteBuffer.wrap(new byte[] {1, 2}), 200),
+                                        bucket, new PartitionId(3), ByteBuffer.wrap(new byte[] {1, 2}), 200, 0),
                                 new BucketCommand.BeginPurge(bucket),
                                 new BucketCommand.NotePurge(bucket, 1, 2, 3, true))
                         .map(command -> new CommandBatch.Envelope(new RequestId(1, 2), command))

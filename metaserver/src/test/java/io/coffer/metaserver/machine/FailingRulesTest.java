@@ -87,8 +87,8 @@ final class FailingRulesTest {
             group.tell(versioned("k"));
             group.tell(versioned("k"));
             List<String> before = group.rows("requests");
-            assertThat(refusal(() ->
-                            group.tell(new PurgePartition(BUCKET, PARTITION.partition(), ByteBuffer.allocate(0), 0))))
+            assertThat(refusal(() -> group.tell(
+                            new PurgePartition(BUCKET, PARTITION.partition(), ByteBuffer.allocate(0), 0, 0))))
                     .isEqualTo(Refusal.INVALID_ARGUMENT);
             assertThat(group.rows("requests")).isEqualTo(before);
             group.tell(versioned("k"));

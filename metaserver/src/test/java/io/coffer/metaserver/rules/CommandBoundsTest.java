@@ -29,7 +29,7 @@ final class CommandBoundsTest {
     }
 
     private static Command<?> purge(int versions) {
-        return new PurgePartition(BUCKET, new PartitionId(3), ByteBuffer.allocate(0), versions);
+        return new PurgePartition(BUCKET, new PartitionId(3), ByteBuffer.allocate(0), versions, 0);
     }
 
     @Test

@@ -318,7 +318,8 @@ class LockedVersionsSeededTest {
         all.put(ObjectCommand.ChangeVersion.class, this::anyChange);
         all.put(
                 ObjectCommand.PurgePartition.class,
-                () -> new ObjectCommand.PurgePartition(BUCKET, PARTITION.partition(), purged, random.nextInt(1, 50)));
+                () -> new ObjectCommand.PurgePartition(
+                        BUCKET, PARTITION.partition(), purged, random.nextInt(1, 50), 0));
         all.put(ReplaceStandIn.class, this::anyReplacement);
         all.put(RenewSeals.class, this::anyRenewal);
         all.put(

@@ -67,15 +67,24 @@ public sealed interface PartitionCommand<R extends Reply> extends BucketGroupCom
         }
     }
 
-    /** Undoes {@link ClosePartition}. */
-    record ReopenPartition(BucketId bucket, PartitionId partition) implements PartitionCommand<Reply.Done> {
+    /** Undoes {@link ClosePartition}. A purge names its start time in {@code endedPurge}, which fences its late commands. */
+    record ReopenPartition(BucketId bucket, PartitionId partition, long endedPurge)
+            implements PartitionCommand<Reply.Done> {
+        public ReopenPartition(BucketId bucket, PartitionId partition) {
+            this(bucket, partition, 0);
+        }
+
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
-            envelope.getReopenPartitionBuilder().setBucket(bucket.value()).setPartition(partition.value());
+            envelope.getReopenPartitionBuilder()
+                    .setBucket(bucket.value())
+                    .setPartition(partition.value())
+                    .setEndedPurge(endedPurge);
         }
 
         public static ReopenPartition fromMessage(CommandMessages.ReopenPartition m) {
-            return new ReopenPartition(new BucketId(m.getBucket()), new PartitionId(m.getPartition()));
+            return new ReopenPartition(
+                    new BucketId(m.getBucket()), new PartitionId(m.getPartition()), m.getEndedPurge());
         }
     }
 }

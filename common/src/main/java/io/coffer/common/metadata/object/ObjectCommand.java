@@ -341,8 +341,9 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
      *
      * @param after {@code last} of the reply before; empty to begin
      * @param maxVersions to look at
+     * @param purge its start time, or 0; the command is refused with {@code PRECONDITION_FAILED} once that purge has reopened the partition
      */
-    record PurgePartition(BucketId bucket, PartitionId partition, ByteBuffer after, int maxVersions)
+    record PurgePartition(BucketId bucket, PartitionId partition, ByteBuffer after, int maxVersions, long purge)
             implements ObjectCommand<PurgedReply> {
         public PurgePartition {
             after = after.asReadOnlyBuffer();
@@ -354,7 +355,8 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
                     .setBucket(bucket.value())
                     .setPartition(partition.value())
                     .setAfter(Messages.wrap(after))
-                    .setMaxVersions(maxVersions));
+                    .setMaxVersions(maxVersions)
+                    .setPurge(purge));
         }
 
         public static PurgePartition fromMessage(CommandMessages.PurgePartition m) {
@@ -362,7 +364,8 @@ public sealed interface ObjectCommand<R extends Reply> extends BucketGroupComman
                     new BucketId(m.getBucket()),
                     new PartitionId(m.getPartition()),
                     m.getAfter().asReadOnlyByteBuffer(),
-                    m.getMaxVersions());
+                    m.getMaxVersions(),
+                    m.getPurge());
         }
     }
 }

@@ -244,7 +244,8 @@ final class AdminServiceTest extends AdminFixture {
         JsonNode purge = ok("DELETE", "/v1/buckets/b?force=true", "");
         assertThat(purge.get("state").asString()).isEqualTo("RUNNING");
         Partition only = bucket.partitions().getFirst();
-        group.tell(only.group(), new ObjectCommand.PurgePartition(bucket.id(), only.id(), ByteBuffer.allocate(0), 10));
+        group.tell(
+                only.group(), new ObjectCommand.PurgePartition(bucket.id(), only.id(), ByteBuffer.allocate(0), 10, 0));
         done(run("DELETE", "/v1/buckets/b", ""));
         refused(run("DELETE", "/v1/buckets/b", ""), 404, "NoSuchBucket");
     }

@@ -105,7 +105,7 @@ public final class PartitionRules {
         if (stored == null || !stored.bucket().equals(c.bucket())) {
             throw new RefusedException(Refusal.WRONG_PARTITION);
         }
-        tx.put(BucketRows.PARTITIONS, row, stored.reopened());
+        tx.put(BucketRows.PARTITIONS, row, stored.reopened(c.endedPurge()));
         return Reply.DONE;
     }
 }

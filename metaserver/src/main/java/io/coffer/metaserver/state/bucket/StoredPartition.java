@@ -11,24 +11,35 @@ import io.coffer.proto.metadata.RowMessages;
  *
  * @param uploadsAfter uploads with a lower sequence were aborted when the partition was closed
  * @param settings of the bucket, as far as the partition was told
+ * @param endedPurge the start time of the last purge that has reopened it, or 0
  */
 public record StoredPartition(
-        BucketId bucket, Partition partition, boolean closed, long uploadsAfter, PartitionSettings settings) {
+        BucketId bucket,
+        Partition partition,
+        boolean closed,
+        long uploadsAfter,
+        PartitionSettings settings,
+        long endedPurge) {
+    public StoredPartition(
+            BucketId bucket, Partition partition, boolean closed, long uploadsAfter, PartitionSettings settings) {
+        this(bucket, partition, closed, uploadsAfter, settings, 0);
+    }
+
     public boolean contains(String key) {
         return KeyOrder.compare(partition.startKey(), key) <= 0
                 && (partition.endKey().isEmpty() || KeyOrder.compare(key, partition.endKey()) < 0);
     }
 
     public StoredPartition closedAt(long sequence) {
-        return new StoredPartition(bucket, partition, true, sequence, settings);
+        return new StoredPartition(bucket, partition, true, sequence, settings, endedPurge);
     }
 
-    public StoredPartition reopened() {
-        return new StoredPartition(bucket, partition, false, uploadsAfter, settings);
+    public StoredPartition reopened(long purge) {
+        return new StoredPartition(bucket, partition, false, uploadsAfter, settings, Math.max(endedPurge, purge));
     }
 
     public StoredPartition withSettings(PartitionSettings newSettings) {
-        return new StoredPartition(bucket, partition, closed, uploadsAfter, newSettings);
+        return new StoredPartition(bucket, partition, closed, uploadsAfter, newSettings, endedPurge);
     }
 
     RowMessages.PartitionRow toRow() {
@@ -36,7 +47,8 @@ public record StoredPartition(
                 .setBucket(bucket.value())
                 .setPartition(partition.toMessage())
                 .setClosed(closed)
-                .setUploadsAfter(uploadsAfter);
+                .setUploadsAfter(uploadsAfter)
+                .setEndedPurge(endedPurge);
         if (!settings.equals(PartitionSettings.UNTOLD)) {
             row.setSettings(settings.toMessage());
         }
@@ -49,6 +61,7 @@ public record StoredPartition(
                 Partition.fromMessage(row.getPartition()),
                 row.getClosed(),
                 row.getUploadsAfter(),
-                row.hasSettings() ? PartitionSettings.fromMessage(row.getSettings()) : PartitionSettings.UNTOLD);
+                row.hasSettings() ? PartitionSettings.fromMessage(row.getSettings()) : PartitionSettings.UNTOLD,
+                row.getEndedPurge());
     }
 }

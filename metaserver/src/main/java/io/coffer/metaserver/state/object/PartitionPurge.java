@@ -35,6 +35,9 @@ final class PartitionPurge {
         if (stored == null || !stored.bucket().equals(c.bucket())) {
             throw new RefusedException(Refusal.WRONG_PARTITION);
         }
+        if (c.purge() != 0 && c.purge() <= stored.endedPurge()) {
+            throw new RefusedException(Refusal.PRECONDITION_FAILED, "this purge has ended");
+        }
         if (!stored.closed()) {
             PartitionRules.close(tx, stamp, stored);
         }

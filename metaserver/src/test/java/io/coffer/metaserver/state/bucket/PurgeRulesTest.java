@@ -62,7 +62,8 @@ class PurgeRulesTest {
     }
 
     private PurgedReply purge(ByteBuffer after, int versions) throws RefusedException {
-        return group.tell(new ObjectCommand.PurgePartition(TestGroup.BUCKET, PARTITION.partition(), after, versions));
+        return group.tell(
+                new ObjectCommand.PurgePartition(TestGroup.BUCKET, PARTITION.partition(), after, versions, 0));
     }
 
     /** All of it: versions, bytes, and what was kept. */
