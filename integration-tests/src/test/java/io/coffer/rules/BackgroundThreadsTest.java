@@ -37,10 +37,9 @@ final class BackgroundThreadsTest {
         assertThat(found)
                 .containsExactlyInAnyOrder(
                         "JobThread",
-                        "ClusterMapWatch", // It and the next five are the machinery below the jobs.
+                        "ClusterMapWatch", // It and the next four are the machinery below the jobs.
                         "HeartbeatSender",
                         "RaftNode",
-                        "CopySet",
                         "GroupCopier",
                         "WriteBuffers",
                         "Environment", // It and the next keep the lease inside a backup repository.
