@@ -277,7 +277,7 @@ final class Recovery {
         }
         boolean mayBeTorn = header.sequence() > durableBefore;
         boolean verify = mayBeTorn || header.content() instanceof RecordContent.Marks;
-        Content content = verify || record.checksums() == null ? content(segment, record) : Content.WHOLE;
+        Content content = verify || record.checksums() == null ? secure(segment, record) : Content.WHOLE;
         if (content == Content.BROKEN && mayBeTorn) {
             torn++;
             LOG.info("the record at {} was never acknowledged and is incomplete", header.place());
@@ -306,15 +306,37 @@ final class Recovery {
         UNREADABLE
     }
 
-    private Content content(Segment segment, ScannedRecord record) throws ChunkException {
+    /** Verifies a found record, and writes it again unless it is known to be durable: after a failed sync, it may be only in the page cache. */
+    private Content secure(Segment segment, ScannedRecord record) throws ChunkException {
+        return content(segment, record, !readOnly && record.header().sequence() > durableBefore);
+    }
+
+    private Content content(Segment segment, ScannedRecord record, boolean rewrite) throws ChunkException {
         try {
             boolean whole = SegmentScanner.verify(segment, record, scratch);
+            long end = record.header().place().offset()
+                    + record.header().dataOffset()
+                    + record.header().length();
+            for (long at = record.header().place().offset(); rewrite && whole && at < end; at += scratch.capacity()) {
+                segment.file().readFully(scratch.clear().limit((int) Math.min(scratch.capacity(), end - at)), at);
+                write(segment, scratch.flip(), at);
+            }
             disk.health().readSucceeded();
             return whole ? Content.WHOLE : Content.BROKEN;
+        } catch (ChunkException e) {
+            throw e;
         } catch (IOException e) {
             disk.health().readFailed(segment.id(), e);
             disk.health().requireReadable();
             return Content.UNREADABLE;
+        }
+    }
+
+    private void write(Segment segment, ByteBuffer bytes, long position) throws ChunkException {
+        try {
+            segment.file().write(bytes, position);
+        } catch (IOException e) {
+            throw disk.health().writeFailed(e);
         }
     }
 
@@ -352,7 +374,7 @@ final class Recovery {
         if (found.version() != current.version()) {
             return found.version() > current.version();
         }
-        return content(segment, record) == Content.WHOLE || content(current) == Content.BROKEN;
+        return secure(segment, record) == Content.WHOLE || content(current) == Content.BROKEN;
     }
 
     /** The same of what the index names. */
@@ -375,7 +397,7 @@ final class Recovery {
             if (record == null || !record.header().place().equals(place)) {
                 return scanner.unreadable() == null ? Content.BROKEN : Content.UNREADABLE;
             }
-            return content(segment, record);
+            return content(segment, record, false);
         } finally {
             segment.unpin();
         }

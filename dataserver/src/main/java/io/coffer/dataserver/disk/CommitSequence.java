@@ -19,7 +19,7 @@ final class CommitSequence {
         this.next = next;
     }
 
-    /** To be given back by {@link #finish} whatever happens. */
+    /** The ticket must be passed to {@link #finish}, unless its sync fails. */
     synchronized CommitTicket begin() {
         CommitTicket ticket = new CommitTicket(next, durableBefore());
         unfinished.put(next, ticket);

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -201,13 +202,15 @@ final class Committer implements AutoCloseable {
             }
         }
         Results results = write(marks, dirty);
+        // After a failure the disk takes no more writes. Its commits stay unfinished, so that recovery distrusts them.
+        Consumer<CommitTicket> finish = results.ofAppends == null ? sequence::finish : _ -> {};
         for (Pending pending : group) {
             if (pending instanceof Pending.Append append) {
-                sequence.finish(append.ticket());
+                finish.accept(append.ticket());
                 append.region().release();
             }
         }
-        results.written.finish(sequence);
+        results.written.finish(finish);
         for (Pending pending : group) {
             ChunkException failure = pending instanceof Pending.Marking ? results.ofMarks : results.ofAppends;
             if (failure == null) {

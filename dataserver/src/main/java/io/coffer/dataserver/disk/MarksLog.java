@@ -56,8 +56,8 @@ final class MarksLog {
             regions.forEach(region -> dirty.add(region.segment()));
         }
 
-        void finish(CommitSequence sequence) {
-            tickets.forEach(sequence::finish);
+        void finish(Consumer<CommitTicket> finishing) {
+            tickets.forEach(finishing);
             regions.forEach(Region::release);
         }
     }
@@ -74,7 +74,7 @@ final class MarksLog {
             return written;
         } finally {
             if (!done) {
-                written.finish(sequence);
+                written.finish(sequence::finish);
             }
         }
     }

@@ -91,6 +91,23 @@ final class ChunkStoreFaultTest {
     }
 
     @Test
+    void aRecordWhoseSyncFailedIsDurableOnceTheNextProcessServesIt() throws Exception {
+        store.put(store.address(1), OpenStore.bytes(1, 5000));
+        files.inject(
+                        attempt -> attempt.is(Operation.SYNC) && attempt.path().endsWith("02.seg"),
+                        new Fault.InputOutputError())
+                .times(1);
+        refuses(ChunkError.DISK_FAILED, () -> store.put(store.address(2), OpenStore.bytes(2, 5000)));
+        reopen();
+        assertThat(store.get(store.address(2), 5000)).isEqualTo(OpenStore.bytes(2, 5000));
+
+        sound.crashLosingAllUnsynced();
+        store = OpenStore.on(files);
+
+        assertThat(store.get(store.address(2), 5000)).isEqualTo(OpenStore.bytes(2, 5000));
+    }
+
+    @Test
     void aHeaderWhoseSyncFailedIsNotTrustedByTheNextProcess() throws Exception {
         // The first segment is for marks, and the second is the free one for data.
         files.inject(
