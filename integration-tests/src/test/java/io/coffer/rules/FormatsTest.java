@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What is stored has a page in {@code docs/internals/formats}, and a test that holds its bytes. */
+/** Every stored format has a page in {@code docs/internals/formats}, and a test that holds its bytes. */
 final class FormatsTest {
     private static final String PAGES = "docs/internals/formats/";
     private static final String CONTENTS = PAGES + "README.md";

@@ -7,7 +7,7 @@ import io.coffer.common.id.DiskId;
 import java.nio.ByteBuffer;
 
 /**
- * What the index knows of a chunk. See docs/internals/formats/chunk-index.md.
+ * The index entry of a chunk. See docs/internals/formats/chunk-index.md.
  *
  * @param checksums of the blocks, for chunks of few blocks; empty if they are in the record only
  */

@@ -3,7 +3,7 @@ package io.coffer.dataserver.format;
 import java.nio.ByteBuffer;
 
 /**
- * What the index knows of a segment. See docs/internals/formats/chunk-index.md.
+ * The index entry of a segment. See docs/internals/formats/chunk-index.md.
  *
  * @param full whether no more records will be appended
  * @param covered every record that starts below is in the index

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a segment file says of itself, twice. See docs/internals/formats/segment.md.
+ * The header of a segment file, which is stored twice. See docs/internals/formats/segment.md.
  *
  * @param stamp random, so that nobody outside can make bytes that look like a record of this generation
  * @param volume 0 while the segment is free, and for marks

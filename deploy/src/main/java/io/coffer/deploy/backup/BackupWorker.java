@@ -45,7 +45,7 @@ public final class BackupWorker implements AutoCloseable, Measured {
     /** The backup that runs, or whose end the system group hasn't been told yet. */
     private volatile @Nullable BackupRun current;
 
-    /** Of the current backup. Used by the job's thread. */
+    /** The progress of the current backup. Only the job's thread uses it. */
     private Job.Amount written = Job.Amount.UNKNOWN;
 
     private volatile BackupHealth health = BackupHealth.NONE;

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** What docs/operate/logs.md says of a line. */
+/** Checks the format of log lines that docs/operate/logs.md describes. */
 class LogFormatTest {
     private static final Pattern PATTERN = Pattern.compile("<pattern>(.*)</pattern>");
 

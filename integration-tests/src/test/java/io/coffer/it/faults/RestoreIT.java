@@ -43,7 +43,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** A store of one process loses its metadata, and gets them back from a backup that was made while clients wrote. Commands as docs/operate have them. */
+/** A single node loses its metadata, and gets them back from a backup that was made while clients wrote. Commands as docs/operate have them. */
 @OwnStore
 @Tag(Suite.UPGRADE)
 class RestoreIT {

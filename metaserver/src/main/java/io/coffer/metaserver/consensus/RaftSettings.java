@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What an operator or a measurement may turn; everything else is a constant in {@code RatisProperties} or {@code ConsensusLimits}. The
+ * The Raft settings that an operator or a measurement may change; everything else is a constant in {@code RatisProperties} or {@code ConsensusLimits}. The
  * figures behind the defaults are in {@code docs/internals/decisions} under "Raft settings".
  *
  * @param electionTimeoutMin a follower that hears nothing for this long may call an election; also bounds the lease

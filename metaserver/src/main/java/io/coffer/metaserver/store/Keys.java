@@ -9,7 +9,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the keys of all rows are built from; see {@code docs/internals/formats/metadata-rows.md}. Numbers are big-endian, object keys are UTF-8, so that the
+ * The building blocks of all row keys; see {@code docs/internals/formats/metadata-rows.md}. Numbers are big-endian, object keys are UTF-8, so that the
  * order of bytes is the order of listings. Where something follows an object key, the key is escaped and terminated.
  */
 public final class Keys {

@@ -8,6 +8,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Scheduler;
+import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.VolumeCommand.UpdateVolume;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -80,6 +81,7 @@ final class BackgroundTest {
                 end.countDown();
             }
             assertThat(background.metrics().value("coffer.orphans.held.bytes")).isZero();
+            assertThat(metadata.document(ValueNames.HELD_ORPHANS)).isEmpty();
         }
     }
 }

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a cluster knows of the backups of its metadata: a named value of the system group. The text is described in docs/internals/formats/backup-notes.md.
+ * The record of a cluster's metadata backups: a named value of the system group. The text is described in docs/internals/formats/backup-notes.md.
  *
  * @param history tells the backups of a cluster from those that it made before it was restored: the two have the same id, and must not write to one
  *     place. Each restore makes another one

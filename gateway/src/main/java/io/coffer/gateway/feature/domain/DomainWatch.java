@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The domains that are in force in this gateway. Requests and handshakes only read memory; a job looks for changes each second, and what
- * was seen last stays in force while the metadata don't answer. A domain that the configuration claims for the store is left out, with its
+ * The active custom domains of this gateway. Requests and handshakes only read memory. A job polls for changes each second, and the last
+ * known state stays in effect while the metadata are unavailable. A domain that the configuration claims for the store is left out, with its
  * certificate. Thread-safe.
  */
 public final class DomainWatch {

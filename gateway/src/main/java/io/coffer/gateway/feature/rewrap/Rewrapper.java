@@ -118,7 +118,7 @@ final class Rewrapper implements Step {
             if (current == null) {
                 current = new Drive(next.get());
                 LOG.info(
-                        "data keys that versions before {} of key {} wrapped are wrapped anew",
+                        "the data keys of versions before {} of key {} are rewrapped",
                         next.get().below(),
                         key);
             }

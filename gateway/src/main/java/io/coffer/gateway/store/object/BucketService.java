@@ -48,19 +48,10 @@ public final class BucketService {
     }
 
     /**
-     * Takes the name, opens the partitions, makes the bucket visible. BucketAlreadyExists, BucketAlreadyOwnedByYou.
+     * Reserves the name, opens the partitions and makes the bucket visible. The errors are BucketAlreadyExists and BucketAlreadyOwnedByYou.
      *
      * @param policy the name of its protection policy; empty for the default
-     * @param settings those it begins with
-     */
-    public Bucket create(String name, AccountId owner, String region, String policy, BucketSettings settings)
-            throws RequestException {
-        return create(new BucketName("", name), false, owner, region, policy, settings);
-    }
-
-    /**
-     * The same with a name that may be unique in the owner's tenant only.
-     *
+     * @param settings its initial settings
      * @param anyCase whether every spelling of the name means the bucket
      */
     public Bucket create(
@@ -83,7 +74,7 @@ public final class BucketService {
             throw e.refusal() == Refusal.VERSION_TOO_LOW
                     ? new RequestException(
                             RequestError.UPGRADE_UNFINISHED,
-                            "The rules for names that are in force need a later version of the cluster. An operator gets there with 'coffer admin upgrade finish'.")
+                            "The current rules for names need a later version of the cluster. An operator gets there with 'coffer admin upgrade finish'.")
                     : Refusals.toS3(e);
         }
     }
@@ -113,7 +104,7 @@ public final class BucketService {
         }
     }
 
-    /** Has all that is in a bucket deleted, and the bucket, but for what is locked. From now on nobody sees what is in it. */
+    /** Orders the deletion of a bucket with all its unlocked versions. Its contents are hidden from now on. */
     public void purge(Bucket bucket) throws RequestException {
         try {
             metadata.submit(new BucketCommand.BeginPurge(bucket.id()));
@@ -162,7 +153,7 @@ public final class BucketService {
         return usage;
     }
 
-    /** Changes a setting; when this returns, it is in force. InvalidBucketState. */
+    /** Changes a setting; it is in effect when this returns. The error is InvalidBucketState. */
     public void set(Bucket bucket, BucketSetting setting) throws RequestException {
         try {
             Bucket changed = metadata.submit(new BucketCommand.SetBucketSetting(bucket.id(), setting))

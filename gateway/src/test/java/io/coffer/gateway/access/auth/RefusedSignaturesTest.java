@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What authentication refuses, and with which words: the signature table of {@code docs/reference}. */
+/** The refusals of authentication and their messages: the signature table of {@code docs/reference}. */
 final class RefusedSignaturesTest {
     private static final String NOTHING = Sha256.OF_NOTHING;
     private static final long MINUTE = Duration.ofMinutes(1).toMillis();

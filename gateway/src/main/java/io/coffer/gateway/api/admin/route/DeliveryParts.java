@@ -8,7 +8,7 @@ import io.coffer.gateway.feature.delivery.PublicAddresses;
 import io.coffer.gateway.feature.delivery.StoredObjects;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 
-/** What the routes for delivery hosts stand on, beside the other {@link AdminParts}. */
+/** The dependencies of the routes for delivery hosts, in addition to the other {@link AdminParts}. */
 public record DeliveryParts(
         StoredObjects objects,
         DeliveryAccess openness,

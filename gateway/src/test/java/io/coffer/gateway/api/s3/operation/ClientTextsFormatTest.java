@@ -6,7 +6,7 @@ import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
 import org.junit.jupiter.api.Test;
 
-/** What clients keep and bring back, to another release perhaps: docs/internals/formats/client-texts.md. */
+/** The texts that clients keep and may send to another release: docs/internals/formats/client-texts.md. */
 final class ClientTextsFormatTest {
     @Test
     void aContinuationTokenHoldsTheNameToGoOnAfter() throws Exception {
