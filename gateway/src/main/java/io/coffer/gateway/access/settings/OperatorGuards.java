@@ -5,6 +5,7 @@ import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.switches.Layer;
+import io.coffer.gateway.core.switches.Level;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 import java.util.Objects;
@@ -12,7 +13,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * The guards that operators have set for an account or a bucket. Customers change those two levels too, and must not loosen these guards.
- * Both methods run between the read and the write of the level's layer, so one of two concurrent changes is repeated. Thread-safe.
+ * {@link #record} and {@link #requireKept} run between the read and the write of the level's layer, so one of two concurrent changes is
+ * repeated. Thread-safe.
  */
 final class OperatorGuards {
     private final NamedTexts texts;
@@ -90,6 +92,27 @@ final class OperatorGuards {
                 : which.isLooser(value, least);
     }
 
+    /**
+     * Tightens a level's switches to the operator's guards. A new version of a profile can add guards after the customer's changes
+     * were checked.
+     */
+    static Switches enforce(Layer demanded, Level level, Switches chosen) {
+        Layer missing = demanded;
+        for (Switch<?> which : Switch.all()) {
+            missing = which.isGuard() && isMissing(which, demanded, chosen) ? missing : missing.without(which);
+        }
+        return chosen.below(level, missing.withProfile(""), null);
+    }
+
+    /** A default that equals the demanded value does not suffice, because it does not bind the levels below. */
+    private static <T> boolean isMissing(Switch<T> which, Layer demanded, Switches chosen) {
+        T least = demanded.find(which);
+        Switches.Position<T> position = chosen.position(which);
+        return least != null
+                && (which.isLooser(position.value(), least)
+                        || (position.level() == null && position.value().equals(least)));
+    }
+
     /** The switches that a layer sets by name or through its profile. */
     private Layer values(Layer layer) throws RequestException {
         return layer.profile().isEmpty()
@@ -97,7 +120,7 @@ final class OperatorGuards {
                 : Layer.over(profiles.get(layer.profile()).values(), layer);
     }
 
-    private static String nameOf(Holder holder) {
+    static String nameOf(Holder holder) {
         return switch (holder) {
             case Holder.OfAccount(AccountId account) -> ValueNames.ACCOUNT_GUARDS + account.value();
             case Holder.OfBucket(Bucket bucket) ->

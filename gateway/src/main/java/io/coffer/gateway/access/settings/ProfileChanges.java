@@ -132,7 +132,7 @@ public final class ProfileChanges {
                 changeAccount(account, now.ofTenant(stored.tenantOf(account)), change, byOperator);
             case Holder.OfBucket(Bucket bucket) -> {
                 Switches above = now.ofAccount(bucket.owner());
-                return show(new Holder.OfBucket(buckets.change(bucket, DocumentKind.SWITCHES, bytes -> {
+                Bucket changed = buckets.change(bucket, DocumentKind.SWITCHES, bytes -> {
                     Layer after = checked(
                             holder,
                             above,
@@ -140,7 +140,12 @@ public final class ProfileChanges {
                             change,
                             byOperator);
                     return after.isEmpty() ? null : StandardCharsets.UTF_8.encode(after.toLines());
-                })));
+                });
+                if (byOperator && now.revision() != 0) {
+                    // The operator's guards may have changed although the bucket's document has not.
+                    profiles.announce();
+                }
+                return show(new Holder.OfBucket(changed));
             }
         }
         profiles.announce();

@@ -11,6 +11,7 @@ import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.store.metadata.BucketDocuments;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -74,8 +75,7 @@ public final class Profiles implements SwitchSource {
 
     @Override
     public Switches ofBucket(Bucket bucket) throws RequestException {
-        Layer layer = layerOf(bucket);
-        return layer == null ? ofAccount(bucket.owner()) : recent().ofBucket(bucket, layer);
+        return recent().ofBucket(bucket, Objects.requireNonNullElse(layerOf(bucket), Layer.EMPTY));
     }
 
     @Override

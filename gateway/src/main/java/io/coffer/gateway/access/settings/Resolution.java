@@ -8,6 +8,7 @@ import io.coffer.common.metadata.identity.Tenant;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.switches.BuiltInProfiles;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Level;
 import io.coffer.gateway.core.switches.Profile;
@@ -23,6 +24,7 @@ final class Resolution {
     private final StoredLayers stored;
     private final long revision;
     private final Catalog catalog;
+    private final boolean hasRevisedProfile;
     private final Switches cluster;
     private final BoundedCache<String, Profile> profiles = BoundedCache.ofEntries(MAX_REMEMBERED);
     private final BoundedCache<String, Switches> tenants = BoundedCache.ofEntries(MAX_REMEMBERED);
@@ -36,6 +38,8 @@ final class Resolution {
         this.stored = stored;
         this.revision = catalog.revision();
         this.catalog = Catalog.ofLines(catalog.value());
+        this.hasRevisedProfile = this.catalog.entries().values().stream().anyMatch(entry -> entry.version() > 1)
+                || (revision != 0 && BuiltInProfiles.ALL.stream().anyMatch(profile -> profile.version() > 1));
         Layer layer = revision == 0 ? configured : Layer.over(stored.read(StoredLayers.CLUSTER), configured);
         this.cluster = below(Switches.DEFAULT, Level.CLUSTER, layer);
     }
@@ -67,18 +71,33 @@ final class Resolution {
         if (revision == 0) {
             return below(cluster, Level.ACCOUNT, stored.withOwnership(Layer.EMPTY, account));
         }
-        return below(ofTenant(stored.tenantOf(account)), Level.ACCOUNT, stored.ofAccount(account));
+        return guarded(ofTenant(stored.tenantOf(account)), new Holder.OfAccount(account), stored.ofAccount(account));
     }
 
     /** @param layer the same instance as long as the bucket's document is */
     @SuppressWarnings("ReferenceEquality") // Both are remembered, so another instance is as rare as a change.
     Switches ofBucket(Bucket bucket, Layer layer) throws RequestException {
         Switches above = ofAccount(bucket.owner());
+        if (layer.isEmpty() && !hasRevisedProfile) {
+            return above;
+        }
         OfBucket known = buckets.get(bucket.id());
         if (known == null || known.layer() != layer || known.above() != above) {
-            known = remember(buckets, bucket.id(), new OfBucket(layer, above, below(above, Level.BUCKET, layer)));
+            Switches switches = guarded(above, new Holder.OfBucket(bucket), layer);
+            known = remember(buckets, bucket.id(), new OfBucket(layer, above, switches));
         }
         return known.switches();
+    }
+
+    /** Resolves a level that customers can change. Until a profile has a second version, the checks of their changes suffice. */
+    private Switches guarded(Switches above, Holder holder, Layer layer) throws RequestException {
+        Switches chosen = below(above, holder.level(), layer);
+        Layer ofOperators = hasRevisedProfile ? stored.read(OperatorGuards.nameOf(holder)) : Layer.EMPTY;
+        if (ofOperators.profile().isEmpty()) {
+            return chosen;
+        }
+        Layer demanded = Layer.over(profile(ofOperators.profile()).values(), ofOperators);
+        return OperatorGuards.enforce(demanded, holder.level(), chosen);
     }
 
     private Switches below(Switches above, Level level, Layer layer) throws RequestException {

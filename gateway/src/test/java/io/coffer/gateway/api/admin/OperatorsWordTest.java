@@ -114,6 +114,41 @@ final class OperatorsWordTest extends TenantsFixture {
         assertThat(ofLab("s3.public-access")).isEqualTo("allow");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'profile':'house','switches':{'s3.access-mode':'normal'}}",
+                "{'profile':'house@1'}",
+                "{'profile':'hyperstore'}",
+                "{}"
+            })
+    void aGuardInANewVersionOfAnOperatorsProfileAppliesWhateverTheCustomerHasChosen(String choice) {
+        group.given().bucket("office-data", idOf("office"));
+        Key dean = dean();
+        List<String> levels = List.of("accounts/lab/profile", "buckets/office-data/profile");
+        call("PUT profiles/house {'switches':{'naming.key':'strict'}}");
+        levels.forEach(level -> call("PUT " + level + " {'profile':'house'}"));
+        use(dean);
+        levels.forEach(level -> call("PUT " + level + " " + choice));
+
+        use(ROOT_KEY);
+        call("PUT profiles/house {'switches':{'s3.access-mode':'write-only'}}");
+        for (String level : levels) {
+            assertThat(accessMode(level)).as(level).isEqualTo("write-only");
+            call("PUT " + level + " {}");
+            assertThat(accessMode(level)).as(level).isEqualTo("normal");
+        }
+    }
+
+    private String accessMode(String level) {
+        return call("GET " + level).findParents("name").stream()
+                .filter(setting -> setting.get("name").asString().equals("s3.access-mode"))
+                .findFirst()
+                .orElseThrow()
+                .get("value")
+                .asString();
+    }
+
     private String ofLab(String name) throws RequestException {
         return profiles.ofAccount(idOf("lab")).position(Switch.named(name)).text();
     }
