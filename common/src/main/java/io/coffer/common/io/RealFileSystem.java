@@ -424,7 +424,7 @@ public final class RealFileSystem implements FileSystem {
         return switch (e.getReason()) {
             case NoSpaceException.DISK_FULL, NoSpaceException.QUOTA_USED ->
                 withCause(new NoSpaceException(e.toString()), e);
-            case "Read-only file system" -> withCause(new ReadOnlyException(e.toString()), e);
+            case ReadOnlyException.TEXT -> withCause(new ReadOnlyException(e.toString()), e);
             case null, default -> e;
         };
     }

@@ -4,6 +4,7 @@ import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.io.PendingCalls;
+import io.coffer.common.io.ReadOnlyException;
 import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.disk.Segment;
 import io.coffer.dataserver.format.DataserverLimits;
@@ -270,7 +271,12 @@ final class IndexWriter implements AutoCloseable {
      */
     private void breakWith(IndexException reason, List<IndexChange> taken) {
         LOG.error("the index of disk {} failed", disk.directory().path(), reason);
-        disk.health().failed("index: " + reason.getMessage());
+        if (ReadOnlyException.isBehind(reason)) {
+            // The disk can no longer be listed, so it is rebuilt elsewhere. Its chunks stay readable meanwhile.
+            disk.health().writeFailed(reason);
+        } else {
+            disk.health().failed("index: " + reason.getMessage());
+        }
         List<IndexChange> rest;
         lock.lock();
         try {

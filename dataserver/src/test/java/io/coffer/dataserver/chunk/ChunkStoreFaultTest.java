@@ -208,8 +208,19 @@ final class ChunkStoreFaultTest {
     }
 
     @Test
+    void aDiskThatBecomesReadOnlyDuringAnIndexWriteStaysReadable() throws Exception {
+        files.inject(
+                attempt -> attempt.operation().changing() && attempt.path().startsWith("index"), new Fault.ReadOnly());
+        store.put(store.address(1), OpenStore.bytes(1, 50_000));
+        Awaitility.await().until(() -> state() == Disk.State.FAILED);
+        assertThat(store.get(store.address(1), 50_000)).isEqualTo(OpenStore.bytes(1, 50_000));
+    }
+
+    @Test
     void aDiskThatBecomesReadOnlyIsServedReadOnly() throws Exception {
         store.put(store.address(1), OpenStore.bytes(1, 50_000));
+        // A listing waits for the index.
+        assertThat(store.store.list(store.id(), null, Long.MAX_VALUE, 10)).hasSize(1);
         files.inject(attempt -> attempt.operation().changing(), new Fault.ReadOnly());
         refuses(ChunkError.READ_ONLY, () -> store.put(store.address(2), OpenStore.bytes(2, 50_000)));
         assertThat(state()).isEqualTo(Disk.State.READ_ONLY);
