@@ -49,7 +49,7 @@ class DirectWritesTest {
         if (server != null) {
             server.close();
         }
-        await().untilAsserted(pool::requireNoneInUse);
+        await().ignoreException(IllegalStateException.class).untilAsserted(pool::requireNoneInUse);
     }
 
     private void serve(ExchangeHandler download) throws IOException {

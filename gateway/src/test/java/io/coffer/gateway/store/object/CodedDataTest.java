@@ -90,7 +90,10 @@ class CodedDataTest extends ObjectDataFixture {
     @Override
     void everyBufferIsGivenBack() {
         store.thaw.countDown();
-        Awaitility.await().pollDelay(Duration.ZERO).untilAsserted(buffers::requireNoneInUse);
+        Awaitility.await()
+                .pollDelay(Duration.ZERO)
+                .ignoreException(IllegalStateException.class)
+                .untilAsserted(buffers::requireNoneInUse);
     }
 
     private void add(long id, VolumeKind kind, List<Member> on) throws Exception {

@@ -62,10 +62,13 @@ abstract class CompressionFixture extends ObjectDataFixture {
     @Override
     void everyBufferIsGivenBack() {
         assertThat(counted("memory")).isZero();
-        Awaitility.await().pollDelay(Duration.ZERO).untilAsserted(() -> {
-            buffers.requireNoneInUse();
-            pool.requireNoneInUse();
-        });
+        Awaitility.await()
+                .pollDelay(Duration.ZERO)
+                .ignoreException(IllegalStateException.class)
+                .untilAsserted(() -> {
+                    buffers.requireNoneInUse();
+                    pool.requireNoneInUse();
+                });
     }
 
     ObjectWriter writer(String policy, int extentLimit) {

@@ -90,7 +90,7 @@ class SeveralNodesTest {
     @AfterEach
     void everyBufferIsGivenBack() {
         store.thaw.countDown();
-        Awaitility.await().untilAsserted(buffers::requireNoneInUse);
+        Awaitility.await().ignoreException(IllegalStateException.class).untilAsserted(buffers::requireNoneInUse);
     }
 
     private Volume volume() {
