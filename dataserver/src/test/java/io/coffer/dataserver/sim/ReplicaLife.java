@@ -435,10 +435,12 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
         }
     }
 
-    /** Where no disk fails and no node is away, somebody has it. */
+    /** A read must succeed if no disk fails and no node is away at any time during it. */
     private void read() {
         long faults = faults();
-        volumes.readAny(() -> away.isEmpty() && faults() == faults);
+        boolean allPresent = away.isEmpty();
+        int departures = restarts.size();
+        volumes.readAny(() -> allPresent && restarts.size() == departures && away.isEmpty() && faults() == faults);
     }
 
     private long faults() {
