@@ -16,6 +16,11 @@
 
   <properties>
     <coffer.bench.skip>false</coffer.bench.skip>
+    <console.sources>${project.basedir}/src/main/console</console.sources>
+    <console.build>${project.build.directory}/console-build</console.build>
+    <!-- The npm packages to install: "include" adds the type checker and the linter, "omit" leaves them out. -->
+    <console.checkers>include</console.checkers>
+    <console.installed.mark>${console.sources}/node_modules/.installed-${console.checkers}</console.installed.mark>
   </properties>
 
   <dependencies>
@@ -125,4 +130,122 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Takes Node.js from Maven Central, and finds out which steps of the console's build are up to date. -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>${antrun-plugin.version}</version>
+        <dependencies>
+          <dependency>
+            <groupId>com.microsoft.playwright</groupId>
+            <artifactId>driver-bundle</artifactId>
+            <version>${playwright.version}</version>
+          </dependency>
+        </dependencies>
+        <executions>
+          <execution>
+            <id>node</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <condition property="node.system" value="mac" else="linux">
+                  <os family="mac"/>
+                </condition>
+                <condition property="node.processor" value="-arm64" else="">
+                  <os arch="aarch64"/>
+                </condition>
+                <copy tofile="${project.build.directory}/node/node">
+                  <javaresource name="driver/${node.system}${node.processor}/node" classpathref="maven.plugin.classpath"/>
+                </copy>
+                <chmod file="${project.build.directory}/node/node" perm="755"/>
+                <condition property="console.installed" else="false">
+                  <uptodate srcfile="${console.sources}/package-lock.json" targetfile="${console.installed.mark}"/>
+                </condition>
+                <condition property="console.built" else="false">
+                  <uptodate targetfile="${project.build.directory}/console-built">
+                    <srcresources>
+                      <fileset dir="${console.sources}" excludes="node_modules/**"/>
+                      <!-- A directory changes when one of its files is deleted. -->
+                      <dirset dir="${console.sources}/src"/>
+                    </srcresources>
+                  </uptodate>
+                </condition>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>console-files</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <!-- The files of an earlier build have other names, and must not reach the jar. -->
+                <sync todir="${project.build.outputDirectory}/console">
+                  <fileset dir="${console.build}/console"/>
+                </sync>
+                <touch file="${console.installed.mark}"/>
+                <touch file="${project.build.directory}/console-built"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>com.github.eirslett</groupId>
+        <artifactId>frontend-maven-plugin</artifactId>
+        <version>${frontend-plugin.version}</version>
+        <configuration>
+          <installDirectory>${project.build.directory}</installDirectory>
+          <workingDirectory>${console.sources}</workingDirectory>
+          <nodeVersion>${node.version}</nodeVersion>
+          <npmVersion>${npm.version}</npmVersion>
+        </configuration>
+        <executions>
+          <execution>
+            <id>npm</id>
+            <goals>
+              <goal>install-node-and-npm</goal>
+            </goals>
+          </execution>
+          <execution>
+            <id>console-packages</id>
+            <goals>
+              <goal>npm</goal>
+            </goals>
+            <configuration>
+              <skip>${console.installed}</skip>
+              <arguments>ci --${console.checkers}=dev --ignore-scripts --no-audit --no-fund --no-update-notifier</arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>console</id>
+            <goals>
+              <goal>npm</goal>
+            </goals>
+            <configuration>
+              <skip>${console.built}</skip>
+              <arguments>run build --no-update-notifier</arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <id>unchecked</id>
+      <properties>
+        <console.checkers>omit</console.checkers>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -23,6 +23,9 @@ public final class Suite {
     /** Real clients and identity providers. */
     public static final String COUNTERPARTS = "counterparts";
 
+    /** The console in a real browser. */
+    public static final String CONSOLE = "console";
+
     /** The test also runs in every build, with a share of its seeds and rounds. */
     public static final String QUICK = "quick";
 

@@ -1,0 +1,32 @@
+export function parseXml(document: string): Element {
+  return new DOMParser().parseFromString(document, "application/xml").documentElement;
+}
+
+export function children(parent: Element | undefined, name: string): Element[] {
+  return [...(parent?.children ?? [])].filter((element) => element.localName === name);
+}
+
+export function child(parent: Element | undefined, name: string): Element | undefined {
+  return children(parent, name)[0];
+}
+
+/** The text of a child element; empty if there is none. */
+export function text(parent: Element | undefined, name: string): string {
+  return child(parent, name)?.textContent ?? "";
+}
+
+/** The content of an element. An array repeats the element, and an undefined value omits it. */
+export type XmlValue = string | number | boolean | undefined | XmlValue[] | { [name: string]: XmlValue };
+
+/** Writes an element: `toXml("Tagging", { TagSet: { Tag: [{ Key: "a", Value: "b" }] } })`. */
+export function toXml(name: string, value: XmlValue): string {
+  if (value === undefined) return "";
+  if (Array.isArray(value)) return value.map((item) => toXml(name, item)).join("");
+  const content =
+    typeof value === "object"
+      ? Object.entries(value)
+          .map((entry) => toXml(...entry))
+          .join("")
+      : String(value).replace(/[&<>\r\n\t]/g, (character) => `&#${character.charCodeAt(0)};`);
+  return `<${name}>${content}</${name}>`;
+}

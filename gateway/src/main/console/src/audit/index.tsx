@@ -1,0 +1,4 @@
+// PLACEHOLDER
+export default function Audit() {
+  return null;
+}

@@ -1,0 +1,4 @@
+// PLACEHOLDER
+export default function Hardware() {
+  return null;
+}

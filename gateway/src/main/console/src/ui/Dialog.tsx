@@ -1,0 +1,101 @@
+import { Button, Group, Modal, Stack, TextInput } from "@mantine/core";
+import { useMutation } from "@tanstack/react-query";
+import { type ReactNode, useEffect, useState } from "react";
+import { AsCommand } from "./Command";
+import { Failure } from "./Failure";
+import { common } from "./texts";
+
+interface DialogProps {
+  title: string;
+  onClose: () => void;
+  size?: "md" | "lg" | "xl" | number;
+  children?: ReactNode;
+}
+
+/** A modal dialog that is open while it is rendered. Afterwards the focus returns to the element that opened it. */
+export function Dialog({ title, onClose, size = "md", children }: DialogProps) {
+  const [opener] = useState(() => {
+    const menu = document.activeElement?.closest("[role=menu]")?.getAttribute("aria-labelledby");
+    return menu ? document.getElementById(menu) : document.activeElement;
+  });
+  useEffect(() => () => (opener instanceof HTMLElement ? opener.focus() : undefined), [opener]);
+  return (
+    <Modal
+      opened
+      onClose={onClose}
+      title={title}
+      size={size}
+      closeOnClickOutside={false}
+      closeButtonProps={{ "aria-label": common.close }}
+    >
+      <Stack>{children}</Stack>
+    </Modal>
+  );
+}
+
+export interface FormProps extends DialogProps {
+  /** The label of the submit button. */
+  submit: string;
+  /** Makes the change. A failure is shown in the dialog. */
+  onSubmit: () => Promise<unknown>;
+  /** Runs after a success, in place of `onClose`. */
+  onDone?: () => void;
+  /** The command lines that make the same change. */
+  command: string | string[];
+  disabled?: boolean;
+  destructive?: boolean;
+  /** A name that must be typed first, for changes that cannot be undone. */
+  confirmWith?: string;
+}
+
+/** A dialog that makes one change. Mark its first field with `data-autofocus`. */
+export function FormDialog(props: FormProps) {
+  const { submit, onSubmit, onClose, onDone = onClose, command, disabled, destructive, confirmWith, children } = props;
+  const [typed, setTyped] = useState("");
+  const change = useMutation({ mutationFn: onSubmit, onSuccess: () => onDone() });
+  const unconfirmed = confirmWith !== undefined && typed !== confirmWith;
+  return (
+    <Dialog title={props.title} size={props.size} onClose={onClose}>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          event.stopPropagation();
+          change.mutate();
+        }}
+      >
+        <Stack className="wraps">
+          {children}
+          {confirmWith !== undefined && (
+            <TextInput
+              label={common.typeToConfirm(confirmWith)}
+              value={typed}
+              onChange={(event) => setTyped(event.target.value)}
+              data-autofocus
+            />
+          )}
+          {change.error && <Failure error={change.error} />}
+          <AsCommand command={command} />
+          <Group justify="flex-end" gap="xs">
+            <Button variant="default" onClick={onClose}>
+              {common.cancel}
+            </Button>
+            <Button
+              type="submit"
+              color={destructive ? "red" : undefined}
+              loading={change.isPending}
+              disabled={disabled || unconfirmed}
+            >
+              {submit}
+            </Button>
+          </Group>
+        </Stack>
+      </form>
+    </Dialog>
+  );
+}
+
+/** Holds a page's open dialog: render `dialog`, and call `open((close) => <FormDialog onClose={close} … />)`. */
+export function useDialog(): [dialog: ReactNode, open: (render: (close: () => void) => ReactNode) => void] {
+  const [dialog, setDialog] = useState<ReactNode>(null);
+  return [dialog, (render) => setDialog(render(() => setDialog(null)))];
+}

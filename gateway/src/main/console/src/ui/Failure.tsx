@@ -1,0 +1,60 @@
+import { Alert, Button, Group, Stack, Text } from "@mantine/core";
+import { CircleAlert } from "lucide-react";
+import { useState } from "react";
+import { useAdmin } from "../api/admin";
+import { isRefusal, type Permission } from "../api/http";
+import { common } from "./texts";
+
+/** The cause of a failure as one sentence. */
+export function causeOf(error: unknown): string {
+  if (isRefusal(error)) {
+    return error.code
+      ? error.message.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase())
+      : common.answeredWith(error.status);
+  }
+  if (error instanceof TypeError && /fetch|network|load failed/i.test(error.message)) return common.unreachable;
+  return error instanceof Error ? error.message : String(error);
+}
+
+/** Shows why a request has failed, with its id. A denied S3 request also offers the evaluator's explanation. */
+export function Failure({ error, retry }: { error: unknown; retry?: () => unknown }) {
+  const [asked, setAsked] = useState(false);
+  const refusal = isRefusal(error) ? error : undefined;
+  const denied = refusal?.status === 403 ? refusal.permission : undefined;
+  const title = refusal && refusal.status < 500 ? common.refused : common.failed;
+  return (
+    <Alert color="red" icon={<CircleAlert />} title={title}>
+      <Stack gap="xs" className="wraps">
+        <Text size="sm">{causeOf(error)}</Text>
+        {denied && asked && <Explanation permission={denied} />}
+        {refusal?.requestId && (
+          <Text size="xs">
+            {refusal.code} · {common.requestId} {refusal.requestId}
+          </Text>
+        )}
+        <Group gap="xs">
+          {denied && !asked && (
+            <Button size="xs" variant="default" onClick={() => setAsked(true)}>
+              {common.why}
+            </Button>
+          )}
+          {retry && (
+            <Button size="xs" variant="default" onClick={() => retry()}>
+              {common.tryAgain}
+            </Button>
+          )}
+        </Group>
+      </Stack>
+    </Alert>
+  );
+}
+
+function Explanation({ permission }: { permission: Permission }) {
+  const { data, error } = useAdmin("post", "/v1/explain", { body: permission });
+  const why = data?.decision === "ALLOWED" ? common.allowedByPolicies : data?.why;
+  return (
+    <Text size="sm" fw={500}>
+      {error ? causeOf(error) : (why ?? common.loading)}
+    </Text>
+  );
+}

@@ -1,0 +1,30 @@
+import { count } from "../../language/format";
+import type { en } from "./en";
+
+export const ko: typeof en = {
+  cancel: "취소",
+  close: "닫기",
+  save: "저장",
+  create: "만들기",
+  edit: "편집",
+  remove: "제거",
+  delete: "삭제",
+  undo: "실행 취소",
+  name: "이름",
+  copy: "복사",
+  copied: "복사됨",
+  actions: "작업",
+  actionsFor: (name) => `${name} 작업`,
+  loading: "불러오는 중",
+  asCommand: "명령으로 보기",
+  typeToConfirm: (name) => `확인하려면 “${name}”을(를) 입력하세요`,
+  moreOnScrolling: (shown) => `${count(shown)}개 표시 중. 스크롤하면 더 불러옵니다.`,
+  failed: "요청에 실패했습니다",
+  refused: "요청이 거부되었습니다",
+  unreachable: "서버에 연결할 수 없습니다. 연결을 확인하세요.",
+  answeredWith: (status) => `서버 또는 프록시가 상태 ${status}(으)로 응답했습니다.`,
+  requestId: "요청 ID",
+  tryAgain: "다시 시도",
+  why: "이유 보기",
+  allowedByPolicies: "정책은 이 요청을 허용합니다. 설정, 잠금 또는 ACL이 요청을 거부했습니다.",
+};
