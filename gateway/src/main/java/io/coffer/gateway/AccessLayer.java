@@ -8,6 +8,8 @@ import io.coffer.gateway.access.auth.FlatRights;
 import io.coffer.gateway.access.auth.PublicAccess;
 import io.coffer.gateway.access.auth.ResourceFacts;
 import io.coffer.gateway.access.auth.StoredFacts;
+import io.coffer.gateway.access.browser.BrowserSessions;
+import io.coffer.gateway.access.browser.S3Address;
 import io.coffer.gateway.access.encryption.ObjectEncryption;
 import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.grants.AccessLists;
@@ -41,6 +43,8 @@ final class AccessLayer {
     final CredentialSource signers;
     final Identities identities;
     final Federation federation;
+    final BrowserSessions browsers;
+    final S3Address s3Address;
     final AccountKeys accounts;
 
     AccessLayer(Gateway.Settings settings, Gateway.Parts parts, StoreLayer store) {
@@ -61,6 +65,8 @@ final class AccessLayer {
         signers = new FlatRights(credentials, profiles);
         identities = Identities.of(metadata, credentials, parts.sealer(), profiles, clock, parts.secrets(), shares);
         federation = new Federation(parts.federation(), parts.outbound(), identities, audit, clock);
+        browsers = new BrowserSessions(settings.console(), signers, parts.sealer(), clock, parts.secrets());
+        s3Address = new S3Address(settings.console(), settings.s3().baseDomains());
         accounts = new AccountKeys(metadata, parts.sealer(), parts.secrets());
     }
 }

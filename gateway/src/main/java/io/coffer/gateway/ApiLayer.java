@@ -15,6 +15,8 @@ import io.coffer.gateway.access.request.RequestObserver;
 import io.coffer.gateway.api.admin.AdminService;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.DeliveryParts;
+import io.coffer.gateway.api.console.ConsoleFiles;
+import io.coffer.gateway.api.console.SessionS3;
 import io.coffer.gateway.api.iam.IamActions;
 import io.coffer.gateway.api.iam.OwnBucketPolicies;
 import io.coffer.gateway.api.iam.query.QueryService;
@@ -79,11 +81,12 @@ final class ApiLayer {
         MinioRequests minio = minio();
         FrontEnd iamAndSts = iamAndSts();
         FrontEnd keystone = new KeystoneService(ids, access.identities, access.audit, parts.clock());
+        FrontEnd sessionS3 = new SessionS3(s3, access.browsers);
 
         s3Address = firstOf(sites, minio::answerHealth, httpsOnly(minio::answerAdmin, iamAndSts))
                 .before(s3);
         sitesAddress = sites.withoutS3();
-        adminAddress = firstOf(iamAndSts, keystone).before(admin());
+        adminAddress = firstOf(iamAndSts, new ConsoleFiles("/console"), sessionS3, keystone).before(admin());
     }
 
     private FrontEnd httpsOnly(FrontEnd... protocols) {
@@ -200,6 +203,8 @@ final class ApiLayer {
                 access.accounts,
                 access.identities,
                 access.federation,
+                access.browsers,
+                access.s3Address,
                 access.facts,
                 access.profileChanges,
                 access.newBuckets,

@@ -13,6 +13,7 @@ import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
 import io.coffer.gateway.access.auth.AuthSettings;
 import io.coffer.gateway.access.auth.SecretSealer;
+import io.coffer.gateway.access.browser.ConsoleSettings;
 import io.coffer.gateway.access.encryption.CustomerKeyRule;
 import io.coffer.gateway.access.federation.Sources;
 import io.coffer.gateway.access.identity.AccountKeys;
@@ -25,6 +26,7 @@ import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.HostNames;
 import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.HttpServer;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Switches;
@@ -109,7 +111,8 @@ public final class Gateway implements Measured {
             Duration metadataDeadline,
             String version,
             String location,
-            CacheSettings cache) {}
+            CacheSettings cache,
+            ConsoleSettings console) {}
 
     /**
      * The encryption settings.
@@ -190,6 +193,11 @@ public final class Gateway implements Measured {
     /** Returns the handler of the admin address, which also serves metrics and health. */
     public ExchangeHandler admin() {
         return api.adminAddress;
+    }
+
+    /** Tells the console the port at which S3 is served. */
+    public void servesS3At(HttpServer.Port port) {
+        access.s3Address.listensAt(port);
     }
 
     /** Returns the queue of backups that the admin API has requested. */

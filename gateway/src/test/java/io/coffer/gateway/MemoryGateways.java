@@ -15,6 +15,7 @@ import io.coffer.gateway.access.auth.AuthSettings;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.SecretSealer;
+import io.coffer.gateway.access.browser.ConsoleSettings;
 import io.coffer.gateway.access.federation.Sources;
 import io.coffer.gateway.access.identity.AccessKeys;
 import io.coffer.gateway.access.identity.AccountKeys;
@@ -90,7 +91,7 @@ public final class MemoryGateways implements AutoCloseable {
                         Duration.ofMillis(200),
                         "test",
                         "",
-                        CacheSettings.DEFAULT),
+                        CacheSettings.DEFAULT, new ConsoleSettings()),
                 new Gateway.Parts(
                         metadata,
                         _ -> Optional.empty(),

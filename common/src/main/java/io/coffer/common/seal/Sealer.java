@@ -5,7 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.HexFormat;
 import javax.crypto.Cipher;
+import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
@@ -58,6 +60,17 @@ public final class Sealer {
         byte[] rest = new byte[in.remaining()];
         in.get(rest);
         return run(cipher(Cipher.DECRYPT_MODE, nonce, of), rest);
+    }
+
+    /** A short text that differs between clusters and reveals nothing about the key. */
+    public String fingerprint() {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(clusterKey);
+            return HexFormat.of().formatHex(mac.doFinal("fingerprint".getBytes(StandardCharsets.US_ASCII)), 0, 4);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java runtime has this algorithm", e);
+        }
     }
 
     /** In slices: the JDK takes fifty times as long for a few megabytes in one call, until it has compiled what that call does. */

@@ -69,6 +69,7 @@ public final class RoleCommands {
             try (StopSignal signal = StopSignal.listen(() -> removal.isTold() ? RemovedNodeExit.EXIT_CODE : DONE)) {
                 RoleProcess process = start(config, new ProcessEnvironment(environment, WallClock.SYSTEM, removal));
                 signal.ends(process::close);
+                process.console().ifPresent(address -> System.out.println("console: " + address + "/"));
                 System.out.println("ready: " + process.endpoints());
                 signal.awaitEnd();
                 return DONE;

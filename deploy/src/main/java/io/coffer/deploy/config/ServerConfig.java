@@ -7,6 +7,7 @@ import io.coffer.common.lifecycle.LifecycleDay;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.access.auth.AuthSettings;
+import io.coffer.gateway.access.browser.ConsoleSettings;
 import io.coffer.gateway.access.encryption.CustomerKeyRule;
 import io.coffer.gateway.access.federation.FederationSettings;
 import io.coffer.gateway.api.s3.S3Settings;
@@ -141,7 +142,7 @@ public record ServerConfig(
         return new ServerConfig(
                 directories,
                 s3,
-                new Admin(address),
+                new Admin(address, admin.console()),
                 tls,
                 storage,
                 metadata,
@@ -240,8 +241,13 @@ public record ServerConfig(
      *
      * @param address the address of metrics, health checks and, except on dataservers, the admin API. The option {@code --admin} of {@code coffer server}
      *     overrides it
+     * @param console the web console, which gateways and {@code coffer server} serve at this address
      */
-    public record Admin(HostPort address) {
+    public record Admin(HostPort address, ConsoleSettings console) {
+        public Admin(HostPort address) {
+            this(address, new ConsoleSettings());
+        }
+
         public Admin() {
             this(new HostPort("127.0.0.1", 9001));
         }

@@ -122,6 +122,11 @@ public final class GatewayProcess implements RoleProcess {
         return endpoints.describe();
     }
 
+    @Override
+    public Optional<URI> console() {
+        return Optional.of(endpoints.admin());
+    }
+
     /** Reports that it is not ready and keeps serving for the drain period, because a load balancer needs time to notice. */
     @Override
     public void close() {

@@ -65,7 +65,7 @@ public final class GatewayEndpoints {
                 adminConfig.address(),
                 tls.enabled() ? Optional.of(files) : Optional.empty(),
                 config.maxConnections(),
-                gateway.admin());
+                config.forwarded().before(gateway.admin()));
         this.s3 = listen(
                 "s3",
                 ofS3,
@@ -73,6 +73,7 @@ public final class GatewayEndpoints {
                 gateway.s3(),
                 config,
                 parts);
+        gateway.servesS3At(s3.ports().getFirst());
         // Visitors are not asked for certificates, which browsers would answer with a dialogue.
         this.sites = ofSites.isEmpty()
                 ? Optional.empty()

@@ -117,7 +117,8 @@ public final class GatewayRole {
                 settings.metadata().deadline(),
                 ProgramVersion.text(),
                 settings.location(),
-                settings.cache().settings());
+                settings.cache().settings(),
+                settings.admin().console());
     }
 
     /**

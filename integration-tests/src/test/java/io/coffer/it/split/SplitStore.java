@@ -30,6 +30,7 @@ import io.coffer.dataserver.DiskConfig;
 import io.coffer.gateway.Gateway;
 import io.coffer.gateway.access.auth.AuthSettings;
 import io.coffer.gateway.access.auth.SecretSealer;
+import io.coffer.gateway.access.browser.ConsoleSettings;
 import io.coffer.gateway.access.federation.Sources;
 import io.coffer.gateway.api.s3.S3Settings;
 import io.coffer.gateway.core.audit.AuditLog;
@@ -159,7 +160,7 @@ final class SplitStore implements AutoCloseable {
                         TIMEOUT,
                         "test",
                         "",
-                        CacheSettings.DEFAULT),
+                        CacheSettings.DEFAULT, new ConsoleSettings()),
                 new Gateway.Parts(
                         meta.client(),
                         node -> Optional.of(chunks),

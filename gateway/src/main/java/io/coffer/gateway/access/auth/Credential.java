@@ -34,7 +34,7 @@ public record Credential(
     }
 
     /** This and the previous one, as far as they sign now. */
-    List<Credential> signing(long nowMillis) {
+    public List<Credential> signing(long nowMillis) {
         if (nowMillis >= expiresMillis) {
             return List.of();
         }

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.function.Supplier;
 
 /** Interprets the values of {@code x-amz-content-sha256}. */
-final class PayloadDeclaration {
+public final class PayloadDeclaration {
     static final String HEADER = "x-amz-content-sha256";
     static final String UNSIGNED = "UNSIGNED-PAYLOAD";
     static final String UNSIGNED_TRAILER = "STREAMING-UNSIGNED-PAYLOAD-TRAILER";
@@ -50,7 +50,7 @@ final class PayloadDeclaration {
     }
 
     /** The declaration of a request that has no key of version 4, and so can't have signed its chunks. */
-    static PayloadCheck withoutKey(Request request) throws RequestException {
+    public static PayloadCheck withoutKey(Request request) throws RequestException {
         String value = request.headers().first(HEADER);
         if (value == null || isRead(request)) {
             return PayloadCheck.UNSIGNED;

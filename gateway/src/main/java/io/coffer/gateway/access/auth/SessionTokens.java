@@ -15,12 +15,14 @@ public final class SessionTokens {
 
     private final Sealer sealer;
 
-    /** The purpose of a token. A token is never valid for the other purpose, because the first kind is visible in links. */
+    /** The purpose of a token. A token is never valid for another purpose, because the first kind is visible in links. */
     public enum Use {
         /** It goes with a signature by the session's secret. */
         SIGNED("session token"),
         /** Possession of the token alone authenticates. */
-        BEARER("bearer token");
+        BEARER("bearer token"),
+        /** It is the cookie of a browser at the admin address. */
+        BROWSER("browser session");
 
         private final String sealedFor;
 

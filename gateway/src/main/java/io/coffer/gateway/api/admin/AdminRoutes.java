@@ -11,6 +11,7 @@ import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.OpenApi;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.admin.route.RouteTable;
+import io.coffer.gateway.api.admin.session.SessionRoutes;
 import io.coffer.gateway.api.admin.storage.StorageRoutes;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,7 @@ final class AdminRoutes {
         AdminScopeCheck reach = new AdminScopeCheck(parts);
         List<Route> routes = new ArrayList<>();
         routes.addAll(IdentityRoutes.of(parts, reach));
+        routes.addAll(SessionRoutes.of(parts, routes));
         routes.addAll(StorageRoutes.of(parts, reach));
         routes.addAll(ProfileRoutes.of(parts, reach));
         routes.addAll(HostRoutes.of(parts));

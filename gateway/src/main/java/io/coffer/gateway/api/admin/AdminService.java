@@ -7,6 +7,7 @@ import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.request.Authentication;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.Ticket;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -26,9 +27,12 @@ import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.RequestBodyException;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.http.ResponseHead;
+import io.coffer.gateway.core.http.WithHeaders;
 import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.store.payload.ObjectBodies;
 import io.coffer.gateway.store.payload.ObjectBody;
+import io.coffer.gateway.store.payload.PayloadCheck;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -52,8 +56,11 @@ public final class AdminService implements ExchangeHandler {
 
     private static final int MAX_BODY_BYTES = 64 * 1024;
 
+    private static final Headers OWN_PAGES_ONLY = Headers.of("Cross-Origin-Resource-Policy", "same-origin");
+
     private final AdminParts parts;
     private final HealthService health;
+    private final AdminSenders senders;
     private final RouteTable routes;
 
     /** Made when the first document is written: most processes are never asked. */
@@ -64,6 +71,7 @@ public final class AdminService implements ExchangeHandler {
     public AdminService(AdminParts parts) {
         this.parts = parts;
         this.health = new HealthService(parts.readiness(), parts.metrics());
+        this.senders = new AdminSenders(parts);
         this.routes = AdminRoutes.of(parts);
     }
 
@@ -113,7 +121,7 @@ public final class AdminService implements ExchangeHandler {
         }
         ticket.endTurn();
         try {
-            send(exchange, answer, requestId);
+            send(exchange, answer, requestId, audit.browser().cookies());
         } catch (IOException e) {
             LOG.debug("an admin request: the answer broke off", e);
         }
@@ -135,14 +143,14 @@ public final class AdminService implements ExchangeHandler {
         };
     }
 
-    private static void send(Exchange exchange, Answer answer, String requestId) throws IOException {
+    private static void send(Exchange exchange, Answer answer, String requestId, Headers cookies) throws IOException {
         Download download = answer.download();
         if (download != null) {
-            Visits.send(exchange, download.visit(), download.response());
+            Visits.send(new WithHeaders(exchange, OWN_PAGES_ONLY), download.visit(), download.response());
             return;
         }
         Headers.Builder headers =
-                new Headers.Builder().add("x-amz-request-id", requestId).add("Cache-Control", "no-store");
+                new Headers.Builder().add("x-amz-request-id", requestId).add("Cache-Control", "no-store").addAll(cookies);
         if (answer.body().hasRemaining()) {
             headers.add("Content-Type", answer.type());
         }
@@ -166,12 +174,14 @@ public final class AdminService implements ExchangeHandler {
         List<String> segments = RouteTable.segments(request.path());
         Optional<Route> found = routes.find(head.method(), segments);
         found.ifPresent(route -> audit.routed(route, segments));
-        if (found.isPresent() && found.get().access().level() == Access.Level.UNSIGNED) {
-            return run(new AdminRequest(found.get(), null, Scope.ACCOUNT, segments, request, ""), audit, ticket);
-        }
         long now = parts.clock().millis();
-        requireNotOfS3(request);
-        Authentication authentication = parts.authenticator().authenticate(request, now);
+        if (found.isPresent() && found.get().access().level() == Access.Level.UNSIGNED) {
+            Authentication nobody = new Authentication(Identity.ANONYMOUS, PayloadCheck.UNSIGNED, head.headers());
+            Request unsigned = request.authenticated(requestId, nobody, exchange.peer(), now);
+            String body = reads ? "" : readSignIn(exchange, ticket);
+            return run(new AdminRequest(found.get(), null, Scope.ACCOUNT, segments, unsigned, audit.browser(), body), audit, ticket);
+        }
+        Authentication authentication = senders.authenticate(request, exchange.peer().secure(), found, audit.browser());
         audit.by(authentication.identity());
         Request signed = request.authenticated(requestId, authentication, exchange.peer(), now);
         Caller caller = parts.identities().caller(signed, "admin");
@@ -179,25 +189,19 @@ public final class AdminService implements ExchangeHandler {
         Scope scope = Scope.of(route, caller);
         ticket.sentBy(caller.identity());
         String body =
-                read(ObjectBodies.open(exchange.body(), authentication.payload(), head.headers()), caller, ticket);
+                read(ObjectBodies.open(exchange.body(), authentication.payload(), head.headers()), caller.identity(), ticket);
         ticket.awaitTurn(caller.identity());
-        return run(new AdminRequest(route, caller, scope, segments, signed, body), audit, ticket);
+        return run(new AdminRequest(route, caller, scope, segments, signed, audit.browser(), body), audit, ticket);
     }
 
-    /**
-     * Applications sign S3 requests for keys that their visitors choose, such as {@code v1/keys}, so no signature that S3 would obey counts
-     * here. With the bucket in the path there is no such signature, because {@code v1} is too short for the name of a bucket.
-     */
-    private void requireNotOfS3(Request request) throws AdminException, RequestException {
-        if (Authenticator.isPresigned(request)) {
-            throw AdminException.denied(
-                    "the admin interface takes no presigned links: put the signature into the Authorization header");
-        }
-        if (Authenticator.serviceInHeader(request).equals("s3")
-                && parts.hosts().names().match(request.headers().first("host")).bucket() != null) {
-            throw AdminException.denied("this request is signed for the service s3 and the host name of a bucket:"
-                    + " sign it for the service " + SIGNING_SERVICES.getFirst());
-        }
+    /** An unsigned route with a body is part of a sign-in, and takes its turn among those. */
+    private static String readSignIn(Exchange exchange, Ticket ticket)
+            throws AdminException, RequestException, IOException {
+        Headers headers = exchange.head().headers();
+        AdminSenders.requireOwnPage(headers);
+        String body = read(ObjectBodies.open(exchange.body(), PayloadCheck.UNSIGNED, headers), Identity.ANONYMOUS, ticket);
+        ticket.awaitLogin(Party.at(exchange.peer().address().getAddress(), ""));
+        return body;
     }
 
     private static Answer run(AdminRequest request, AuditNotes audit, Ticket ticket)
@@ -225,15 +229,15 @@ public final class AdminService implements ExchangeHandler {
         return new Answer(download.response().status(), "", ByteBuffer.allocate(0), download);
     }
 
-    private static String read(ObjectBody body, Caller caller, Ticket ticket)
+    private static String read(ObjectBody body, Identity sender, Ticket ticket)
             throws AdminException, RequestException, IOException {
-        ticket.expectBody(caller.identity());
+        ticket.expectBody(sender);
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (ByteBuffer piece = body.read(); piece != null; piece = body.read()) {
             if (all.size() + piece.remaining() > MAX_BODY_BYTES) {
                 throw new AdminException(413, "BodyTooLarge", "a body has at most " + MAX_BODY_BYTES + " bytes");
             }
-            ticket.received(caller.identity(), piece.remaining());
+            ticket.received(sender, piece.remaining());
             byte[] bytes = new byte[piece.remaining()];
             piece.get(bytes);
             all.write(bytes);

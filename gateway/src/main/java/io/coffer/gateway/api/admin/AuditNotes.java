@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin;
 
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Browser;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditLog;
@@ -25,6 +26,7 @@ final class AuditNotes {
 
     private final AuditLog log;
     private final AuditEvent.Builder event;
+    private final Browser browser;
     private @Nullable Route route;
     private @Nullable AdminRequest running;
     private List<String> segments = List.of();
@@ -32,12 +34,20 @@ final class AuditNotes {
     AuditNotes(AuditLog log, AuditEvent.Builder event) {
         this.log = log;
         this.event = event;
+        this.browser = new Browser(event);
+    }
+
+    Browser browser() {
+        return browser;
     }
 
     void routed(Route found, List<String> path) {
         route = found;
         segments = path;
         event.operation(found.name());
+        if (found.path().startsWith("/v1/session")) {
+            event.login();
+        }
         if (!found.changes()) {
             event.changesNothing();
         }

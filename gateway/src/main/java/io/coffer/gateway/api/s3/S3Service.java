@@ -32,6 +32,7 @@ import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.ClientInfo;
 import io.coffer.gateway.core.http.Exchange;
 import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.sender.Identity;
@@ -73,9 +74,9 @@ public final class S3Service implements ExchangeHandler, Measured {
     private static final String CREATE_BUCKET = "s3:CreateBucket";
     private static final String PUT_OBJECT = "s3:PutObject";
 
-    private final MetricSet metrics = new MetricSet();
+    private final MetricSet metrics;
     private final RequestIds ids;
-    private final RequestParser parser;
+    private final Parser parser;
     private final SenderCheck senders;
     private final RouteTable routes;
     private final AccessCheck access;
@@ -88,6 +89,12 @@ public final class S3Service implements ExchangeHandler, Measured {
     private final S3AccessLog accessLog;
     private final Admission admission;
     private final BodyPolicies bodies;
+
+    /** Decodes a request's head. */
+    @FunctionalInterface
+    public interface Parser {
+        Request parse(String method, String target, Headers headers) throws RequestException;
+    }
 
     /** The dependencies of the pipeline. */
     public record Parts(
@@ -104,8 +111,9 @@ public final class S3Service implements ExchangeHandler, Measured {
 
     /** @throws IllegalArgumentException if two of the operations could answer the same request */
     public S3Service(S3Settings settings, Parts parts, List<? extends Operation> operations) {
+        this.metrics = new MetricSet();
         this.ids = parts.ids();
-        this.parser = new RequestParser(new Hosts(parts.switches(), settings.baseDomains()));
+        this.parser = new RequestParser(new Hosts(parts.switches(), settings.baseDomains()))::parse;
         this.senders = parts.senders();
         this.routes = new RouteTable(operations);
         this.access = parts.access();
@@ -122,6 +130,29 @@ public final class S3Service implements ExchangeHandler, Measured {
                 "coffer.s3.requests.available",
                 "S3 requests that may still begin before clients are told to slow down",
                 admission::available);
+    }
+
+    private S3Service(S3Service shared, Parser parser, SenderCheck senders) {
+        this.parser = parser;
+        this.senders = senders;
+        this.metrics = shared.metrics;
+        this.ids = shared.ids;
+        this.routes = shared.routes;
+        this.access = shared.access;
+        this.buckets = shared.buckets;
+        this.cors = shared.cors;
+        this.gate = shared.gate;
+        this.responder = shared.responder;
+        this.observer = shared.observer;
+        this.audit = shared.audit;
+        this.accessLog = shared.accessLog;
+        this.admission = shared.admission;
+        this.bodies = shared.bodies;
+    }
+
+    /** Returns the same pipeline, with the same limits and logs, for requests that are addressed and authenticated in another way. */
+    public ExchangeHandler through(Parser otherParser, SenderCheck otherSenders) {
+        return new S3Service(this, otherParser, otherSenders);
     }
 
     @Override

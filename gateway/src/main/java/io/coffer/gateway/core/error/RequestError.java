@@ -149,6 +149,7 @@ public enum RequestError {
     METADATA_CONFIGURATION_NOT_FOUND("MetadataConfigurationNotFound", 404, "The metadata configuration was not found"),
     METADATA_TOO_LARGE("MetadataTooLarge", 400, "Your metadata headers exceed the maximum allowed metadata size"),
     PASSWORD_REQUIRED("PasswordRequired", 401, "This link needs its password."),
+    NOT_SIGNED_IN("NotSignedIn", 401, "There is no session, or it has ended. Sign in again."),
     TOO_MANY_TRIES("TooManyTries", 429, "Too many wrong passwords were tried. Try again in a few minutes."),
     METHOD_NOT_ALLOWED("MethodNotAllowed", 405, "The specified method is not allowed against this resource."),
     MISSING_AUTHENTICATION_TOKEN("MissingAuthenticationToken", 403, "Request is missing Authentication Token"),

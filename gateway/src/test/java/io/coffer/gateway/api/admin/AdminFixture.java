@@ -18,6 +18,9 @@ import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.auth.StoredFacts;
+import io.coffer.gateway.access.browser.BrowserSessions;
+import io.coffer.gateway.access.browser.ConsoleSettings;
+import io.coffer.gateway.access.browser.S3Address;
 import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.federation.Sources;
 import io.coffer.gateway.access.identity.AccountKeys;
@@ -100,6 +103,7 @@ abstract class AdminFixture {
             new Profiles(metadata, new BucketDocuments(metadata, new BucketCache(metadata, clock)), Layer.EMPTY, clock);
     final Identities identities =
             Identities.of(metadata, credentials, sealer, profiles, clock, new SecureRandom(), Shares.standard());
+    final BrowserSessions browsers = new BrowserSessions(new ConsoleSettings(), credentials, sealer, clock, new SecureRandom());
     final List<AuditEvent> events = new ArrayList<>();
     final Domains domains =
             new Domains(metadata, sealer.sealer(), new Hosts(profiles, List.of("s3.example.com")), clock);
@@ -131,6 +135,8 @@ abstract class AdminFixture {
             accounts,
             identities,
             new Federation(Sources.NONE, Outbound.of(List.of(), List.of()), identities, events::add, clock),
+            browsers,
+            new S3Address(new ConsoleSettings(), List.of()),
             new StoredFacts(
                     metadata,
                     new BucketDocuments(metadata, new BucketCache(metadata, clock)),

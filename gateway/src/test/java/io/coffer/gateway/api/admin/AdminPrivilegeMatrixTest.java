@@ -29,11 +29,13 @@ import org.junit.jupiter.api.Test;
 final class AdminPrivilegeMatrixTest extends TenantsFixture {
     /**
      * Who may: F, O and R are the operators of the cluster; T administers the tenant of lab, and t another; A is lab itself, and L its key with an
-     * expiry; P has iam:* in lab; S is ann herself; * is every valid key, and - is everybody else.
+     * expiry; P has iam:* in lab; S is ann herself; * is every valid key, and - is everybody else. # marks the routes that take only the requests of a page.
      */
     private static final String TABLE = """
             -*        GET openapi.json
             *         GET whoami
+            *         GET session
+            #         POST session {}
             FORTALPS  POST explain {'action':'s3:GetObject','resource':'b/k','account':'lab','user':'ann'}
             FORTt     GET tenants
             F         POST tenants {'name':'new'}

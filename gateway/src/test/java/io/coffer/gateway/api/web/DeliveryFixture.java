@@ -14,6 +14,7 @@ import io.coffer.gateway.access.auth.AuthSettings;
 import io.coffer.gateway.access.auth.RequestSigner;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.SecretSealer;
+import io.coffer.gateway.access.browser.ConsoleSettings;
 import io.coffer.gateway.access.encryption.CustomerKeyRule;
 import io.coffer.gateway.access.federation.Sources;
 import io.coffer.gateway.access.request.Request;
@@ -94,7 +95,7 @@ abstract class DeliveryFixture {
                         Duration.ofSeconds(5),
                         "test",
                         "",
-                        CacheSettings.DEFAULT),
+                        CacheSettings.DEFAULT, new ConsoleSettings()),
                 new Gateway.Parts(
                         group,
                         _ -> Optional.empty(),

@@ -10,6 +10,7 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.admin.route.Sender;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -37,7 +38,7 @@ public final class IdentityRoutes {
     private static List<Route> rights(RightsOperations rights) {
         return List.of(
                 route("WhoAmI", "GET whoami", SIGNED, "Identifies the owner of the signing key.")
-                        .answers(RightsOperations.Sender.class, rights::whoami),
+                        .answers(Sender.class, rights::whoami),
                 route(
                                 "Explain",
                                 "POST explain",

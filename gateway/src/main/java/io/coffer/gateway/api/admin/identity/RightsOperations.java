@@ -17,6 +17,7 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Sender;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -61,19 +62,6 @@ final class RightsOperations {
         this.clock = parts.clock();
     }
 
-    record Sender(
-            String arn,
-            String accountId,
-            String account,
-            String tenant,
-
-            @Meaning("Empty for an account itself and for the session of a role.")
-            String user,
-
-            String accessKey,
-            Standing.Kind kind,
-            @Meaning("The role that counts with this key.") OperatorRole operator) {}
-
     /** What a request would meet. */
     enum Decision {
         ALLOWED,
@@ -95,16 +83,7 @@ final class RightsOperations {
     private record Subject(Principal who, Rights rights, String barred, String tenant) {}
 
     Sender whoami(AdminRequest request) {
-        Identity.Signed who = request.caller().identity();
-        return new Sender(
-                who.principal().arn(),
-                who.accountId().value(),
-                who.account().name(),
-                who.account().tenant(),
-                who.principal() instanceof Principal.User user ? user.name() : "",
-                who.accessKey(),
-                who.standing().kind(),
-                who.standing().operator());
+        return Sender.of(request.caller().identity());
     }
 
     Explanation explain(AdminRequest request) throws AdminException, RefusedException, RequestException {

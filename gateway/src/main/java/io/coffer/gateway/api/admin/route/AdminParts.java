@@ -5,6 +5,8 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.id.NodeId;
 import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.access.auth.ResourceFacts;
+import io.coffer.gateway.access.browser.BrowserSessions;
+import io.coffer.gateway.access.browser.S3Address;
 import io.coffer.gateway.access.federation.Federation;
 import io.coffer.gateway.access.identity.AccountKeys;
 import io.coffer.gateway.access.identity.Identities;
@@ -52,6 +54,8 @@ public record AdminParts(
         AccountKeys accounts,
         Identities identities,
         Federation federation,
+        BrowserSessions browsers,
+        S3Address s3Address,
         ResourceFacts resources,
         ProfileChanges profiles,
         NewBuckets newBuckets,

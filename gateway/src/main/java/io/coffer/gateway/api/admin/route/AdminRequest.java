@@ -24,6 +24,7 @@ public final class AdminRequest {
     private final Scope scope;
     private final List<String> segments;
     private final Request http;
+    private final Browser browser;
     private final JsonNode body;
     private final Map<String, String> notes = new LinkedHashMap<>();
 
@@ -35,13 +36,14 @@ public final class AdminRequest {
      * @param body as sent; it is ignored if the route takes none
      */
     public AdminRequest(
-            Route route, @Nullable Caller caller, Scope scope, List<String> segments, Request http, String body)
+            Route route, @Nullable Caller caller, Scope scope, List<String> segments, Request http, Browser browser, String body)
             throws AdminException {
         this.route = route;
         this.caller = caller;
         this.scope = scope;
         this.segments = segments;
         this.http = http;
+        this.browser = browser;
         this.body = route.body().isEmpty() ? JsonMapper.shared().createObjectNode() : parse(route, body);
     }
 
@@ -90,6 +92,10 @@ public final class AdminRequest {
     /** The request as its signature was checked, for decisions that S3's rules take. */
     public Request signed() {
         return http;
+    }
+
+    public Browser browser() {
+        return browser;
     }
 
     public Scope scope() {

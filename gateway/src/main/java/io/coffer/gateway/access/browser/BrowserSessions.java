@@ -1,0 +1,131 @@
+package io.coffer.gateway.access.browser;
+
+import io.coffer.common.metadata.identity.Lineage;
+import io.coffer.common.metadata.identity.Session;
+import io.coffer.gateway.access.auth.Credential;
+import io.coffer.gateway.access.auth.CredentialSource;
+import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.access.auth.SecretSealer;
+import io.coffer.gateway.access.auth.SessionTokens;
+import io.coffer.gateway.core.error.RequestError;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Headers;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Begins and checks the sessions of browsers. A session is a sealed token in a cookie. It has exactly the rights of the key or person that
+ * signed in, and ends with them. Thread-safe.
+ */
+public final class BrowserSessions {
+    /** Other origins cannot send this header. Its value is {@link #ANY_HOLDER}, or the {@link SignedIn#holder} that the page expects. */
+    public static final String HEADER = "X-Coffer-Session";
+
+    private static final String ANY_HOLDER = "cookie";
+
+    /** Browsers drop cookies of more than 4,096 bytes. */
+    private static final int MAX_TOKEN = 3900;
+
+    private static final int MAX_ACCESS_KEY = 128;
+    private static final int MAX_COOKIES = 8;
+
+    private final ConsoleSettings settings;
+    private final CredentialSource credentials;
+    private final SessionTokens tokens;
+    private final Cookie cookie;
+    private final InstantSource clock;
+    private final SecureRandom random;
+
+    public BrowserSessions(
+            ConsoleSettings settings,
+            CredentialSource credentials,
+            SecretSealer sealer,
+            InstantSource clock,
+            SecureRandom random) {
+        this.settings = settings;
+        this.credentials = credentials;
+        this.tokens = new SessionTokens(sealer);
+        this.cookie = new Cookie("coffer-session-" + sealer.sealer().fingerprint());
+        this.clock = clock;
+        this.random = random;
+    }
+
+    public Cookie cookie() {
+        return cookie;
+    }
+
+    /** Begins a session for the holder of a permanent key. */
+    public SignedIn withKey(String accessKey, Secret secret) throws RequestException {
+        Optional<Credential> key =
+                accessKey.length() > MAX_ACCESS_KEY ? Optional.empty() : credentials.find(accessKey);
+        Credential proven = key.stream()
+                .flatMap(found -> found.signing(clock.millis()).stream())
+                .filter(one -> one.enabled() && one.secret().equals(secret))
+                .findFirst()
+                .orElseThrow(() -> new RequestException(
+                                RequestError.ACCESS_DENIED, "The access key or the secret key is wrong.")
+                        .because(key.isEmpty()
+                                ? "there is no such access key"
+                                : "the secret of " + accessKey + " is wrong, or the key is disabled or has expired"));
+        return begin(proven.identity().standing().lineage(), Session.Terms.NONE);
+    }
+
+    private SignedIn begin(Lineage lineage, Session.Terms terms) throws RequestException {
+        String id = "WEB" + HexFormat.of().withUpperCase().toHexDigits(random.nextLong());
+        return issue(id, clock.millis(), lineage, terms);
+    }
+
+    private SignedIn issue(String id, long signedInMillis, Lineage lineage, Session.Terms terms)
+            throws RequestException {
+        long expires = Math.min(
+                clock.millis() + settings.sessionLife().toMillis(),
+                signedInMillis + settings.sessionLimit().toMillis());
+        boolean login = lineage.accessKey().isEmpty();
+        Session session = new Session(id, "", lineage.account(), "", 0, login, signedInMillis, expires, terms, lineage);
+        String token = tokens.seal(session, SessionTokens.Use.BROWSER);
+        if (token.length() > MAX_TOKEN) {
+            throw new RequestException(RequestError.ACCESS_DENIED, "The provider's claims are too long for a cookie.");
+        }
+        return open(token)
+                .orElseThrow(() -> new RequestException(
+                        RequestError.ACCESS_DENIED, "The user, its account or its tenant is disabled."));
+    }
+
+    /** The session of a request. NotSignedIn unless its cookies have exactly one holder that fits the {@link #HEADER}. */
+    public SignedIn require(Headers headers, boolean secure) throws RequestException {
+        String expected = Objects.requireNonNullElse(headers.first(HEADER), ANY_HOLDER);
+        Map<String, SignedIn> byHolder = new HashMap<>();
+        for (String token : cookie.in(headers, secure).stream().limit(MAX_COOKIES).toList()) {
+            open(token)
+                    .filter(found -> expected.equals(ANY_HOLDER) || expected.equals(found.holder()))
+                    .ifPresent(found -> byHolder.putIfAbsent(found.holder(), found));
+        }
+        if (byHolder.size() > 1) {
+            throw new RequestException(RequestError.NOT_SIGNED_IN)
+                    .because("the request has the cookies of several people; another page of this host has set one");
+        }
+        return byHolder.values().stream()
+                .findFirst()
+                .orElseThrow(() -> new RequestException(RequestError.NOT_SIGNED_IN));
+    }
+
+    private Optional<SignedIn> open(String token) throws RequestException {
+        Session session = tokens.open(token, SessionTokens.Use.BROWSER).orElse(null);
+        long now = clock.millis();
+        if (session == null || now >= session.expiresMillis()) {
+            return Optional.empty();
+        }
+        return credentials.find(session.lineage().accessKey()).stream()
+                .flatMap(found -> found.signing(now).stream())
+                .filter(one -> one.enabled() && one.account().enabled())
+                .map(Credential::identity)
+                .filter(identity -> identity.standing().lineage().equals(session.lineage()))
+                .findFirst()
+                .map(identity -> new SignedIn(session, identity, token));
+    }
+}

@@ -1,0 +1,27 @@
+package io.coffer.gateway.access.browser;
+
+import java.time.Duration;
+
+/**
+ * The web console of a gateway.
+ *
+ * @param s3Url the URL that the console gives to S3 clients. If it is empty, the first of {@code s3.domains} or else the console's own host is used, with
+ *     the S3 port. See docs/console/proxy.md
+ * @param sessionLife how long a session of the console lasts unless an open page renews it
+ * @param sessionLimit the time after a sign-in at which its session can no longer be renewed
+ */
+public record ConsoleSettings(String s3Url, Duration sessionLife, Duration sessionLimit) {
+    public ConsoleSettings() {
+        this("", Duration.ofMinutes(30), Duration.ofHours(12));
+    }
+
+    public ConsoleSettings {
+        if (!s3Url.isEmpty() && !s3Url.matches("https?://[^/?#@\\s]+/?")) {
+            throw new IllegalArgumentException("s3-url must be an address such as https://s3.example.com");
+        }
+        if (sessionLife.toSeconds() < 1 || sessionLife.toHours() >= 24 || sessionLimit.compareTo(sessionLife) < 0) {
+            throw new IllegalArgumentException(
+                    "session-life must be at least a second, under a day, and no longer than session-limit");
+        }
+    }
+}

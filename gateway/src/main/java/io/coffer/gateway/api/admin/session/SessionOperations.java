@@ -1,0 +1,70 @@
+package io.coffer.gateway.api.admin.session;
+
+import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.access.browser.BrowserSessions;
+import io.coffer.gateway.access.browser.SignedIn;
+import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Offers;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.admin.route.Sender;
+import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.host.Regions;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Begins and describes the sessions of browsers. Thread-safe. */
+final class SessionOperations {
+    private final AdminParts parts;
+    private final BrowserSessions sessions;
+    private final List<Route> routes;
+
+    SessionOperations(AdminParts parts, List<Route> routes) {
+        this.parts = parts;
+        this.sessions = parts.browsers();
+        this.routes = routes;
+    }
+
+    record BrowserSession(
+            Sender sender,
+            @Meaning("Empty for a signed request.") String expires,
+            @Meaning("As the value of X-Coffer-Session, it refuses the cookie of anybody else.") String holder,
+            @Meaning("The names of the routes that the caller may call. Those that depend on a bucket are always listed.")
+            List<String> routes,
+            @Meaning("The URL that S3 clients should use.") String s3Address,
+            @Meaning("The default comes first.") List<String> regions) {}
+
+    BrowserSession signIn(AdminRequest request) throws AdminException, RequestException {
+        return begin(request, sessions.withKey(request.required("accessKey"), Secret.of(request.required("secretKey"))));
+    }
+
+    private BrowserSession begin(AdminRequest request, SignedIn session) throws RequestException {
+        Request http = request.signed();
+        request.browser().uses(session);
+        request.browser().event().by(session.identity());
+        request.browser().setCookie(sessions.cookie().set(session.token(), http.secure()));
+        return describe(request, Caller.of(session.identity(), http.peer(), http.nowMillis()));
+    }
+
+    BrowserSession show(AdminRequest request) throws RequestException {
+        return describe(request, request.caller());
+    }
+
+    private BrowserSession describe(AdminRequest request, Caller caller) throws RequestException {
+        Optional<SignedIn> session = request.browser().session();
+        Regions regions = Regions.of(parts.switches().ofCluster());
+        return new BrowserSession(
+                Sender.of(caller.identity()),
+                session.map(found -> Times.text(found.session().expiresMillis())).orElse(""),
+                session.map(SignedIn::holder).orElse(""),
+                Offers.of(routes, caller, parts.identities().access()),
+                parts.s3Address().forSenderOf(request.signed().headers()),
+                Stream.concat(Stream.of(regions.standard()), regions.named().stream()).distinct().toList());
+    }
+}
