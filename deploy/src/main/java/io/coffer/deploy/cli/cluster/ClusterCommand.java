@@ -133,6 +133,10 @@ public final class ClusterCommand implements Callable<Integer> {
                 root.introduction(new File(dir, "root"), RootCredentials.firstCommand("http://127.0.0.1:" + s3Port))
                         .forEach(out()::println);
             }
+            cluster.existing().stream()
+                    .flatMap(layout -> layout.of(Node.Role.GATEWAY).stream())
+                    .findFirst()
+                    .ifPresent(gateway -> out().println("console: " + gateway.adminUrl() + "/"));
             print(cluster.status());
             for (String node : started.removed()) {
                 out().println(node + " stays stopped: it was removed from the cluster");
