@@ -86,7 +86,8 @@ final class ApiLayer {
         s3Address = firstOf(sites, minio::answerHealth, httpsOnly(minio::answerAdmin, iamAndSts))
                 .before(s3);
         sitesAddress = sites.withoutS3();
-        adminAddress = firstOf(iamAndSts, new ConsoleFiles("/console"), sessionS3, keystone).before(admin());
+        adminAddress = firstOf(iamAndSts, new ConsoleFiles("/console"), sessionS3, keystone)
+                .before(admin());
     }
 
     private FrontEnd httpsOnly(FrontEnd... protocols) {

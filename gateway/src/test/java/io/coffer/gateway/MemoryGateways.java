@@ -91,7 +91,8 @@ public final class MemoryGateways implements AutoCloseable {
                         Duration.ofMillis(200),
                         "test",
                         "",
-                        CacheSettings.DEFAULT, new ConsoleSettings()),
+                        CacheSettings.DEFAULT,
+                        new ConsoleSettings()),
                 new Gateway.Parts(
                         metadata,
                         _ -> Optional.empty(),

@@ -160,7 +160,8 @@ final class SplitStore implements AutoCloseable {
                         TIMEOUT,
                         "test",
                         "",
-                        CacheSettings.DEFAULT, new ConsoleSettings()),
+                        CacheSettings.DEFAULT,
+                        new ConsoleSettings()),
                 new Gateway.Parts(
                         meta.client(),
                         node -> Optional.of(chunks),

@@ -61,17 +61,18 @@ public final class BrowserSessions {
 
     /** Begins a session for the holder of a permanent key. */
     public SignedIn withKey(String accessKey, Secret secret) throws RequestException {
-        Optional<Credential> key =
-                accessKey.length() > MAX_ACCESS_KEY ? Optional.empty() : credentials.find(accessKey);
+        Optional<Credential> key = accessKey.length() > MAX_ACCESS_KEY ? Optional.empty() : credentials.find(accessKey);
         Credential proven = key.stream()
                 .flatMap(found -> found.signing(clock.millis()).stream())
                 .filter(one -> one.enabled() && one.secret().equals(secret))
                 .findFirst()
                 .orElseThrow(() -> new RequestException(
                                 RequestError.ACCESS_DENIED, "The access key or the secret key is wrong.")
-                        .because(key.isEmpty()
-                                ? "there is no such access key"
-                                : "the secret of " + accessKey + " is wrong, or the key is disabled or has expired"));
+                        .because(
+                                key.isEmpty()
+                                        ? "there is no such access key"
+                                        : "the secret of " + accessKey
+                                                + " is wrong, or the key is disabled or has expired"));
         return begin(proven.identity().standing().lineage(), Session.Terms.NONE);
     }
 
@@ -100,7 +101,8 @@ public final class BrowserSessions {
     public SignedIn require(Headers headers, boolean secure) throws RequestException {
         String expected = Objects.requireNonNullElse(headers.first(HEADER), ANY_HOLDER);
         Map<String, SignedIn> byHolder = new HashMap<>();
-        for (String token : cookie.in(headers, secure).stream().limit(MAX_COOKIES).toList()) {
+        for (String token :
+                cookie.in(headers, secure).stream().limit(MAX_COOKIES).toList()) {
             open(token)
                     .filter(found -> expected.equals(ANY_HOLDER) || expected.equals(found.holder()))
                     .ifPresent(found -> byHolder.putIfAbsent(found.holder(), found));

@@ -36,6 +36,8 @@ public final class S3Address {
 
     private static String url(String host, HttpServer.Port port) {
         int number = port.address().getPort();
-        return (port.secure() ? "https://" : "http://") + host + (number == (port.secure() ? 443 : 80) ? "" : ":" + number);
+        return (port.secure() ? "https://" : "http://")
+                + host
+                + (number == (port.secure() ? 443 : 80) ? "" : ":" + number);
     }
 }

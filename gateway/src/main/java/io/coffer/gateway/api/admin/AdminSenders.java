@@ -33,15 +33,15 @@ record AdminSenders(AdminParts parts) {
         requireOwnSite(headers);
         SignedIn session = parts.browsers().require(headers, secure);
         browser.uses(session);
-        return new Authentication(
-                session.identity(), PayloadCheck.UNSIGNED, headers.without("authorization"::equals));
+        return new Authentication(session.identity(), PayloadCheck.UNSIGNED, headers.without("authorization"::equals));
     }
 
     /** Links, pictures and videos cannot send a header. A proxy may have asked the browser for a password of its own. */
     private boolean isDownloadOfBrowser(Request request, boolean secure, Optional<Route> route)
             throws RequestException {
         return request.method().equals("GET")
-                && route.filter(found -> found.answer().shape() == Route.Shape.BYTES).isPresent()
+                && route.filter(found -> found.answer().shape() == Route.Shape.BYTES)
+                        .isPresent()
                 && Authenticator.serviceInHeader(request).isEmpty()
                 && !parts.browsers().cookie().in(request.headers(), secure).isEmpty();
     }

@@ -3,7 +3,6 @@ package io.coffer.gateway.api.admin;
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.trace.Work;
-import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.access.request.Authentication;
 import io.coffer.gateway.access.request.Request;
@@ -149,8 +148,10 @@ public final class AdminService implements ExchangeHandler {
             Visits.send(new WithHeaders(exchange, OWN_PAGES_ONLY), download.visit(), download.response());
             return;
         }
-        Headers.Builder headers =
-                new Headers.Builder().add("x-amz-request-id", requestId).add("Cache-Control", "no-store").addAll(cookies);
+        Headers.Builder headers = new Headers.Builder()
+                .add("x-amz-request-id", requestId)
+                .add("Cache-Control", "no-store")
+                .addAll(cookies);
         if (answer.body().hasRemaining()) {
             headers.add("Content-Type", answer.type());
         }
@@ -179,17 +180,23 @@ public final class AdminService implements ExchangeHandler {
             Authentication nobody = new Authentication(Identity.ANONYMOUS, PayloadCheck.UNSIGNED, head.headers());
             Request unsigned = request.authenticated(requestId, nobody, exchange.peer(), now);
             String body = reads ? "" : readSignIn(exchange, ticket);
-            return run(new AdminRequest(found.get(), null, Scope.ACCOUNT, segments, unsigned, audit.browser(), body), audit, ticket);
+            return run(
+                    new AdminRequest(found.get(), null, Scope.ACCOUNT, segments, unsigned, audit.browser(), body),
+                    audit,
+                    ticket);
         }
-        Authentication authentication = senders.authenticate(request, exchange.peer().secure(), found, audit.browser());
+        Authentication authentication =
+                senders.authenticate(request, exchange.peer().secure(), found, audit.browser());
         audit.by(authentication.identity());
         Request signed = request.authenticated(requestId, authentication, exchange.peer(), now);
         Caller caller = parts.identities().caller(signed, "admin");
         Route route = found.orElseThrow(() -> routes.missing(segments));
         Scope scope = Scope.of(route, caller);
         ticket.sentBy(caller.identity());
-        String body =
-                read(ObjectBodies.open(exchange.body(), authentication.payload(), head.headers()), caller.identity(), ticket);
+        String body = read(
+                ObjectBodies.open(exchange.body(), authentication.payload(), head.headers()),
+                caller.identity(),
+                ticket);
         ticket.awaitTurn(caller.identity());
         return run(new AdminRequest(route, caller, scope, segments, signed, audit.browser(), body), audit, ticket);
     }
@@ -199,7 +206,8 @@ public final class AdminService implements ExchangeHandler {
             throws AdminException, RequestException, IOException {
         Headers headers = exchange.head().headers();
         AdminSenders.requireOwnPage(headers);
-        String body = read(ObjectBodies.open(exchange.body(), PayloadCheck.UNSIGNED, headers), Identity.ANONYMOUS, ticket);
+        String body =
+                read(ObjectBodies.open(exchange.body(), PayloadCheck.UNSIGNED, headers), Identity.ANONYMOUS, ticket);
         ticket.awaitLogin(Party.at(exchange.peer().address().getAddress(), ""));
         return body;
     }

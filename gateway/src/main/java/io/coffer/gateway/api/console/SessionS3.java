@@ -52,7 +52,8 @@ public final class SessionS3 implements FrontEnd {
         if (!exchange.head().target().startsWith(PREFIX)) {
             return false;
         }
-        ExchangeHandler pipeline = s3.through(SessionS3::parse, new Sender(sessions, exchange.peer().secure()));
+        ExchangeHandler pipeline = s3.through(
+                SessionS3::parse, new Sender(sessions, exchange.peer().secure()));
         RequestDeadline.during(() -> pipeline.handle(new WithHeaders(exchange, GUARDS)));
         return true;
     }
@@ -69,9 +70,11 @@ public final class SessionS3 implements FrontEnd {
                 query.add(parameter);
             } else if (parameter.length() <= KEY.length() || path.lastIndexOf('/') > 0) {
                 // An empty key would turn the deletion of an object into that of its bucket.
-                throw new RequestException(RequestError.INVALID_ARGUMENT, "x-coffer-key must be one key that is not empty.");
+                throw new RequestException(
+                        RequestError.INVALID_ARGUMENT, "x-coffer-key must be one key that is not empty.");
             } else {
-                path += '/' + parameter.substring(KEY.length()).replace("+", "%20").replace("?", "%3F");
+                path += '/'
+                        + parameter.substring(KEY.length()).replace("+", "%20").replace("?", "%3F");
             }
         }
         return Request.parse(method, path + query, headers.without(IGNORED::contains), null);

@@ -103,7 +103,8 @@ abstract class AdminFixture {
             new Profiles(metadata, new BucketDocuments(metadata, new BucketCache(metadata, clock)), Layer.EMPTY, clock);
     final Identities identities =
             Identities.of(metadata, credentials, sealer, profiles, clock, new SecureRandom(), Shares.standard());
-    final BrowserSessions browsers = new BrowserSessions(new ConsoleSettings(), credentials, sealer, clock, new SecureRandom());
+    final BrowserSessions browsers =
+            new BrowserSessions(new ConsoleSettings(), credentials, sealer, clock, new SecureRandom());
     final List<AuditEvent> events = new ArrayList<>();
     final Domains domains =
             new Domains(metadata, sealer.sealer(), new Hosts(profiles, List.of("s3.example.com")), clock);

@@ -95,7 +95,8 @@ abstract class DeliveryFixture {
                         Duration.ofSeconds(5),
                         "test",
                         "",
-                        CacheSettings.DEFAULT, new ConsoleSettings()),
+                        CacheSettings.DEFAULT,
+                        new ConsoleSettings()),
                 new Gateway.Parts(
                         group,
                         _ -> Optional.empty(),

@@ -36,7 +36,13 @@ public final class AdminRequest {
      * @param body as sent; it is ignored if the route takes none
      */
     public AdminRequest(
-            Route route, @Nullable Caller caller, Scope scope, List<String> segments, Request http, Browser browser, String body)
+            Route route,
+            @Nullable Caller caller,
+            Scope scope,
+            List<String> segments,
+            Request http,
+            Browser browser,
+            String body)
             throws AdminException {
         this.route = route;
         this.caller = caller;

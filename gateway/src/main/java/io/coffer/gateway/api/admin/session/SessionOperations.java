@@ -34,14 +34,20 @@ final class SessionOperations {
     record BrowserSession(
             Sender sender,
             @Meaning("Empty for a signed request.") String expires,
-            @Meaning("As the value of X-Coffer-Session, it refuses the cookie of anybody else.") String holder,
-            @Meaning("The names of the routes that the caller may call. Those that depend on a bucket are always listed.")
+
+            @Meaning("As the value of X-Coffer-Session, it refuses the cookie of anybody else.")
+            String holder,
+
+            @Meaning(
+                    "The names of the routes that the caller may call. Those that depend on a bucket are always listed.")
             List<String> routes,
+
             @Meaning("The URL that S3 clients should use.") String s3Address,
             @Meaning("The default comes first.") List<String> regions) {}
 
     BrowserSession signIn(AdminRequest request) throws AdminException, RequestException {
-        return begin(request, sessions.withKey(request.required("accessKey"), Secret.of(request.required("secretKey"))));
+        return begin(
+                request, sessions.withKey(request.required("accessKey"), Secret.of(request.required("secretKey"))));
     }
 
     private BrowserSession begin(AdminRequest request, SignedIn session) throws RequestException {
@@ -61,10 +67,13 @@ final class SessionOperations {
         Regions regions = Regions.of(parts.switches().ofCluster());
         return new BrowserSession(
                 Sender.of(caller.identity()),
-                session.map(found -> Times.text(found.session().expiresMillis())).orElse(""),
+                session.map(found -> Times.text(found.session().expiresMillis()))
+                        .orElse(""),
                 session.map(SignedIn::holder).orElse(""),
                 Offers.of(routes, caller, parts.identities().access()),
                 parts.s3Address().forSenderOf(request.signed().headers()),
-                Stream.concat(Stream.of(regions.standard()), regions.named().stream()).distinct().toList());
+                Stream.concat(Stream.of(regions.standard()), regions.named().stream())
+                        .distinct()
+                        .toList());
     }
 }

@@ -18,9 +18,7 @@ public final class SessionRoutes {
         SessionOperations sessions = new SessionOperations(parts, all);
         return List.of(
                 route("SignIn", "POST session", UNSIGNED, "Begins a browser's session, and sets its cookie.")
-                        .body(
-                                Field.text("accessKey", "A permanent key."),
-                                Field.text("secretKey", "Its secret."))
+                        .body(Field.text("accessKey", "A permanent key."), Field.text("secretKey", "Its secret."))
                         .answers(SessionOperations.BrowserSession.class, sessions::signIn),
                 route("GetSession", "GET session", SIGNED, "Describes the caller, and the routes that it may call.")
                         .answers(SessionOperations.BrowserSession.class, sessions::show));
