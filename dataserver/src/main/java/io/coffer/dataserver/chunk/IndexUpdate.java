@@ -203,6 +203,8 @@ final class IndexUpdate {
             use = use.asComplete();
             uses.set(segment.id(), use);
         }
+        long covered = segment.covered();
+        long reserved = segment.reserved();
         return new SegmentEntry(
                 segment.id(),
                 segment.kind(),
@@ -211,7 +213,8 @@ final class IndexUpdate {
                 segment.member(),
                 segment.size(),
                 full && !segment.isLost(),
-                segment.covered(),
+                covered,
+                reserved > covered ? reserved : 0,
                 use.liveBytes(),
                 use.liveRecords(),
                 use.erasedBytes(),

@@ -173,6 +173,7 @@ final class Recovery {
         }
         uses.set(segment.id(), SegmentUse.of(entry));
         segment.continueAt(entry.covered());
+        segment.reservedEarlier(entry.reserved());
         boolean isCovered = entry.full() || counters.closed();
         return !scannable || isCovered || segment.wasMissingAtStart() ? null : new Tail(segment, entry.covered());
     }
@@ -262,7 +263,9 @@ final class Recovery {
             take(tail.segment, record);
         });
         if (tail.segment.phase() != Segment.Phase.DAMAGED) {
-            tail.segment.continueAt(tail.end);
+            // The index may name a later record whose header is erased or damaged. Its deletion would erase a successor
+            // in its place.
+            tail.segment.continueAt(Math.max(tail.end, tail.segment.reserved()));
         }
         if (records > before) {
             changedSegments.add(tail.segment.id());

@@ -73,6 +73,7 @@ public final class Segment {
     private final Object tailLock = new Object();
 
     private long tail = SegmentHeader.RECORDS_START;
+    private long reservedEarlier;
     private @Nullable Region firstUnsettled;
     private @Nullable Region lastUnsettled;
 
@@ -291,6 +292,7 @@ public final class Segment {
                 phase = nextPhase;
                 synchronized (tailLock) {
                     tail = SegmentHeader.RECORDS_START;
+                    reservedEarlier = 0;
                 }
             } catch (IOException e) {
                 failure[0] = e;
@@ -453,6 +455,20 @@ public final class Segment {
     public void continueAt(long offset) {
         synchronized (tailLock) {
             tail = offset;
+        }
+    }
+
+    /** Notes how far an earlier process has reserved the segment. */
+    public void reservedEarlier(long offset) {
+        synchronized (tailLock) {
+            reservedEarlier = offset;
+        }
+    }
+
+    /** The index names no record that ends above this offset. */
+    public long reserved() {
+        synchronized (tailLock) {
+            return Math.max(tail, reservedEarlier);
         }
     }
 

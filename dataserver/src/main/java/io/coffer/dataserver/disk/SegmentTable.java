@@ -120,7 +120,7 @@ final class SegmentTable {
             }
             SegmentEntry last = entry != null
                     ? entry
-                    : new SegmentEntry(id, SegmentHeader.Kind.DATA, 0, 0, 0, 0, true, 0, 0, 0, 0, 0);
+                    : new SegmentEntry(id, SegmentHeader.Kind.DATA, 0, 0, 0, 0, true, 0, 0, 0, 0, 0, 0);
             Segment damaged = Segment.known(open, last, Segment.Phase.DAMAGED);
             damaged.lose(e.getMessage() + ", and stays as it is until the next start");
             return damaged;

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
  *
  * @param full whether no more records will be appended
  * @param covered every record that starts below is in the index
+ * @param reserved the index names no record that ends above; it is stored rounded up, and is 0 if {@code covered} says as much
  * @param erasedBytes of holes
  * @param lastDead of a marks segment: the number of the last dead record that it caused
  */
@@ -19,6 +20,7 @@ public record SegmentEntry(
         long size,
         boolean full,
         long covered,
+        long reserved,
         long liveBytes,
         long liveRecords,
         long erasedBytes,
@@ -26,12 +28,19 @@ public record SegmentEntry(
     private static final int BYTES = 72;
     private static final int VERSION = 1;
 
+    /** {@code reserved} is stored in one byte, as a number of these parts of the file. */
+    private static final int PARTS = 255;
+
+    private static long partBytes(long size) {
+        return Math.max(1, Math.ceilDiv(size, (long) PARTS * RecordLayout.ALIGNMENT)) * RecordLayout.ALIGNMENT;
+    }
+
     public byte[] encode() {
         ByteBuffer out = ByteBuffer.allocate(BYTES);
         out.put((byte) VERSION)
                 .put((byte) kind.code())
                 .put((byte) (full ? 1 : 0))
-                .put((byte) 0);
+                .put((byte) Math.ceilDiv(reserved, partBytes(size)));
         out.putInt(member).putLong(generation).putLong(volume).putLong(size).putLong(covered);
         out.putLong(liveBytes).putLong(liveRecords).putLong(erasedBytes).putLong(lastDead);
         return out.array();
@@ -46,7 +55,7 @@ public record SegmentEntry(
         SegmentHeader.Kind kind = SegmentHeader.Kind.of(code)
                 .orElseThrow(() -> new FormatException("index entry of a segment of unknown kind " + code));
         boolean full = in.get() == 1;
-        in.get();
+        int reservedParts = Byte.toUnsignedInt(in.get());
         int member = in.getInt();
         long generation = in.getLong();
         long volume = in.getLong();
@@ -61,6 +70,7 @@ public record SegmentEntry(
                 size,
                 full,
                 covered,
+                Math.min(size, reservedParts * partBytes(size)),
                 in.getLong(),
                 in.getLong(),
                 in.getLong(),

@@ -108,6 +108,27 @@ final class ChunkStoreFaultTest {
     }
 
     @Test
+    void thePlaceOfAnErasedRecordIsNotReusedWhileTheDurableIndexNamesIt() throws Exception {
+        byte[] slow = OpenStore.bytes(1, 20_000);
+        try (ChunkWriter writer = store.store.create(OpenStore.descriptor(store.address(1), slow.length))) {
+            writer.write(ByteBuffer.wrap(slow));
+            // The index is flushed with this first chunk, which lies behind the unfinished record.
+            store.put(store.address(2), OpenStore.bytes(2, 100_000));
+            store.settle();
+            OpenStore.await(writer.commit(OpenStore.checksums(slow)));
+        }
+        store.store.delete(store.address(2));
+        store.reclaim();
+        sound.crashLosingAllUnsynced();
+
+        store = OpenStore.on(files);
+        store.put(store.address(3), OpenStore.bytes(3, 5000));
+        store.reclaim();
+
+        assertThat(store.get(store.address(3), 5000)).isEqualTo(OpenStore.bytes(3, 5000));
+    }
+
+    @Test
     void aHeaderWhoseSyncFailedIsNotTrustedByTheNextProcess() throws Exception {
         // The first segment is for marks, and the second is the free one for data.
         files.inject(

@@ -237,9 +237,18 @@ final class SegmentFormatTest {
     }
 
     @Test
+    void theReservedEndOfASegmentIsRoundedUpToAPartOfTheFile() throws Exception {
+        byte[] bytes = new SegmentEntry(
+                        1, SegmentHeader.Kind.DATA, 1, 1, 0, 0x100000, false, 0x6000, 0xf1000, 0, 0, 0, 0)
+                .encode();
+        assertThat(bytes).startsWith(hex("01 01 00 79"));
+        assertThat(SegmentEntry.decode(1, bytes).reserved()).isEqualTo(0xf2000);
+    }
+
+    @Test
     void theOtherIndexEntries() throws Exception {
         SegmentEntry segment = new SegmentEntry(
-                0x2a, SegmentHeader.Kind.MARKS, 3, 7, 2, 0x100000, true, 0x6000, 0x11, 0x12, 0x13, 0x14);
+                0x2a, SegmentHeader.Kind.MARKS, 3, 7, 2, 0x100000, true, 0x6000, 0, 0x11, 0x12, 0x13, 0x14);
         byte[] goldenSegment = hex("""
                 01 02 01 00 00000002 0000000000000003 0000000000000007 0000000000100000 0000000000006000
                 0000000000000011 0000000000000012 0000000000000013 0000000000000014""");

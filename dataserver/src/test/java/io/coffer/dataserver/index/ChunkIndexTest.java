@@ -57,7 +57,7 @@ final class ChunkIndexTest {
     }
 
     private static SegmentEntry segment(long id) {
-        return new SegmentEntry(id, SegmentHeader.Kind.DATA, 2, 5, 0, 1 << 20, true, 8192, 1, 2, 3, 4);
+        return new SegmentEntry(id, SegmentHeader.Kind.DATA, 2, 5, 0, 1 << 20, true, 8192, 0, 1, 2, 3, 4);
     }
 
     private static IndexBatch everything() {
