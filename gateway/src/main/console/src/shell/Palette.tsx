@@ -32,7 +32,7 @@ export default function Palette({ onClose }: { onClose: () => void }) {
       highlightQuery
       nothingFound={t.nothingFound}
       onSpotlightClose={onClose}
-      aria-label={t.search}
+      attributes={{ content: { "aria-label": t.search } }}
       searchProps={{ leftSection: <Search />, placeholder: t.search, "aria-label": t.search }}
     />
   );
