@@ -20,7 +20,7 @@
     <console.build>${project.build.directory}/console-build</console.build>
     <!-- The npm packages to install: "include" adds the type checker and the linter, "omit" leaves them out. -->
     <console.checkers>include</console.checkers>
-    <console.installed.mark>${console.sources}/node_modules/.installed-${console.checkers}</console.installed.mark>
+    <console.installed>${console.sources}/node_modules/.installed-${console.checkers}</console.installed>
   </properties>
 
   <dependencies>
@@ -133,7 +133,7 @@
 
   <build>
     <plugins>
-      <!-- Takes Node.js from Maven Central, and finds out which steps of the console's build are up to date. -->
+      <!-- Takes Node.js from Maven Central, and builds the console if it has changed. -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>${antrun-plugin.version}</version>
@@ -152,7 +152,6 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
               <target>
                 <condition property="node.system" value="mac" else="linux">
                   <os family="mac"/>
@@ -164,47 +163,56 @@
                   <javaresource name="driver/${node.system}${node.processor}/node" classpathref="maven.plugin.classpath"/>
                 </copy>
                 <chmod file="${project.build.directory}/node/node" perm="755"/>
-                <condition property="console.installed" else="false">
-                  <uptodate srcfile="${console.sources}/package-lock.json" targetfile="${console.installed.mark}"/>
-                </condition>
-                <condition property="console.built" else="false">
-                  <uptodate targetfile="${project.build.directory}/console-built">
-                    <srcresources>
-                      <fileset dir="${console.sources}" excludes="node_modules/**"/>
-                      <!-- A directory changes when one of its files is deleted. -->
-                      <dirset dir="${console.sources}/src"/>
-                    </srcresources>
-                  </uptodate>
-                </condition>
               </target>
             </configuration>
           </execution>
           <execution>
-            <id>console-files</id>
+            <id>console</id>
             <phase>process-resources</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
-              <target>
-                <!-- The files of an earlier build have other names, and must not reach the jar. -->
+              <target xmlns:unless="ant:unless">
+                <property environment="environment"/>
+                <presetdef name="npm">
+                  <exec executable="${project.build.directory}/node/node" dir="${console.sources}" failonerror="true">
+                    <env key="PATH" value="${project.build.directory}/node:${environment.PATH}"/>
+                    <arg file="${project.build.directory}/node/node_modules/npm/bin/npm-cli.js"/>
+                    <arg line="--loglevel=error --no-audit --no-fund --no-update-notifier"/>
+                  </exec>
+                </presetdef>
+                <uptodate property="installed" srcfile="${console.sources}/package-lock.json" targetfile="${console.installed}"/>
+                <npm unless:set="installed">
+                  <arg line="ci --${console.checkers}=dev --ignore-scripts"/>
+                </npm>
+                <touch file="${console.installed}"/>
+                <uptodate property="built" targetfile="${console.build}/built">
+                  <srcresources>
+                    <fileset dir="${console.sources}" includes="* src/**"/>
+                    <!-- A directory changes when one of its files is deleted. -->
+                    <dirset dir="${console.sources}/src"/>
+                  </srcresources>
+                </uptodate>
+                <npm unless:set="built">
+                  <arg line="run build"/>
+                </npm>
+                <touch file="${console.build}/built"/>
                 <sync todir="${project.build.outputDirectory}/console">
                   <fileset dir="${console.build}/console"/>
                 </sync>
-                <touch file="${console.installed.mark}"/>
-                <touch file="${project.build.directory}/console-built"/>
               </target>
             </configuration>
           </execution>
         </executions>
       </plugin>
+      <!-- Finds that Node.js in place, and adds npm from its registry. -->
       <plugin>
         <groupId>com.github.eirslett</groupId>
         <artifactId>frontend-maven-plugin</artifactId>
         <version>${frontend-plugin.version}</version>
         <configuration>
           <installDirectory>${project.build.directory}</installDirectory>
-          <workingDirectory>${console.sources}</workingDirectory>
           <nodeVersion>${node.version}</nodeVersion>
           <npmVersion>${npm.version}</npmVersion>
         </configuration>
@@ -214,26 +222,6 @@
             <goals>
               <goal>install-node-and-npm</goal>
             </goals>
-          </execution>
-          <execution>
-            <id>console-packages</id>
-            <goals>
-              <goal>npm</goal>
-            </goals>
-            <configuration>
-              <skip>${console.installed}</skip>
-              <arguments>ci --${console.checkers}=dev --ignore-scripts --no-audit --no-fund --no-update-notifier</arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>console</id>
-            <goals>
-              <goal>npm</goal>
-            </goals>
-            <configuration>
-              <skip>${console.built}</skip>
-              <arguments>run build --no-update-notifier</arguments>
-            </configuration>
           </execution>
         </executions>
       </plugin>
