@@ -6,6 +6,11 @@ export const base = new URL(".", location.href).href;
 /** Other sites cannot send this header, so the server accepts the session's cookie only together with it. */
 export const SESSION_HEADER = { "X-Coffer-Session": "cookie" };
 
+/** From now on the server refuses the cookie of anybody else, such as a person who signs in in another tab. */
+export function expectHolder(holder: string) {
+  SESSION_HEADER["X-Coffer-Session"] = holder;
+}
+
 /** The permission that a request needs. The server can explain why it was denied. */
 export interface Permission {
   action: string;

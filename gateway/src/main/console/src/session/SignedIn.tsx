@@ -1,35 +1,48 @@
-import { Button, Container, PasswordInput, Stack, TextInput } from "@mantine/core";
-import { useMutation } from "@tanstack/react-query";
-import { type ReactNode, useState } from "react";
-import { admin, useAdmin } from "../api/admin";
-import { Failure } from "../ui/Failure";
-import { SessionContext } from "./useSession";
+import { useQuery } from "@tanstack/react-query";
+import { lazy, type ReactNode, Suspense, useEffect } from "react";
+import { admin, answer } from "../api/admin";
+import { useSessionExpired } from "../api/expiry";
+import { expectHolder } from "../api/http";
+import { useNewsOfOtherTabs } from "./tabs";
+import { SessionContext, useSession } from "./useSession";
 
-export function SignedIn({ children }: { children: ReactNode }) {
-  const { data, isPending } = useAdmin("get", "/v1/session");
-  if (data) return <SessionContext value={data}>{children}</SessionContext>;
-  return isPending ? null : <SignIn />;
+const SignInPage = lazy(() => import("./SignInPage"));
+const SignInAgain = lazy(() => import("./SignInAgain"));
+const ProviderReturn = lazy(() => import("./ProviderReturn"));
+
+async function fetchSession() {
+  const session = await answer(admin.GET("/v1/session"));
+  expectHolder(session.holder);
+  return session;
 }
 
-function SignIn() {
-  const [accessKey, setAccessKey] = useState("");
-  const [secretKey, setSecretKey] = useState("");
-  const signIn = useMutation({ mutationFn: () => admin.POST("/v1/session", { body: { accessKey, secretKey } }) });
+/** Shows its children to a signed-in person, and the sign-in page to anybody else. */
+export function SignedIn({ children }: { children: ReactNode }) {
+  const returned = new URLSearchParams(location.search).has("state");
+  const { data, error, isFetched } = useQuery({ queryKey: ["session"], queryFn: fetchSession, enabled: !returned });
+  if (!data) return <Suspense>{returned ? <ProviderReturn /> : isFetched && <SignInPage failure={error} />}</Suspense>;
   return (
-    <Container component="main" size={380} py="xl">
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          signIn.mutate();
-        }}
-      >
-        <Stack>
-          <TextInput label="Access key" value={accessKey} onChange={(event) => setAccessKey(event.target.value)} />
-          <PasswordInput label="Secret key" value={secretKey} onChange={(event) => setSecretKey(event.target.value)} />
-          {signIn.error && <Failure error={signIn.error} />}
-          <Button type="submit">Sign in</Button>
-        </Stack>
-      </form>
-    </Container>
+    <SessionContext value={data}>
+      {children}
+      <Renewal />
+    </SessionContext>
   );
+}
+
+const reload = () => location.reload();
+
+/** Renews the session while the page is open, and asks for a sign-in once it has ended. */
+function Renewal() {
+  const { renewEveryMillis } = useSession();
+  const expired = useSessionExpired();
+  useNewsOfOtherTabs("signed-out", reload);
+  useEffect(() => {
+    if (expired) return;
+    // The next renewal repeats a failed one in time.
+    const renew = () => void admin.POST("/v1/session/renew").catch(() => undefined);
+    renew();
+    const timer = setInterval(renew, renewEveryMillis);
+    return () => clearInterval(timer);
+  }, [expired, renewEveryMillis]);
+  return <Suspense>{expired && <SignInAgain />}</Suspense>;
 }

@@ -25,5 +25,8 @@ export const de: typeof en = {
   appearance: "Darstellung",
   language: "Sprache",
   signedInAs: (person) => `Angemeldet als ${person}`,
+  setPassword: "Passwort festlegen",
+  changePassword: "Passwort ändern",
+  signOut: "Abmelden",
   schemes: { auto: "Wie das System", light: "Hell", dark: "Dunkel" },
 };

@@ -23,5 +23,8 @@ export const en = {
   appearance: "Appearance",
   language: "Language",
   signedInAs: (person: string) => `Signed in as ${person}`,
+  setPassword: "Set a password",
+  changePassword: "Change password",
+  signOut: "Sign out",
   schemes: { auto: "As the system", light: "Light", dark: "Dark" },
 };

@@ -25,5 +25,8 @@ export const ko: typeof en = {
   appearance: "화면 모드",
   language: "언어",
   signedInAs: (person) => `${person}(으)로 로그인됨`,
+  setPassword: "비밀번호 설정",
+  changePassword: "비밀번호 변경",
+  signOut: "로그아웃",
   schemes: { auto: "시스템 설정", light: "밝게", dark: "어둡게" },
 };

@@ -35,6 +35,8 @@ public final class ValueNames {
     public static final String ACCOUNT_PUBLIC_ACCESS_BLOCK = listed("account-public-access-block/");
     public static final String ACCOUNT_OPERATOR_BLOCK = listed("account-operator-block/");
     public static final String ACCOUNT_OBJECT_OWNERSHIP = listed("account-object-ownership/");
+    public static final String ACCOUNT_ROOT_PASSWORD = listed("account-root-password/");
+    public static final String ACCOUNT_SIGN_OUTS = listed("account-sign-outs/");
     public static final String ACCOUNT_SUSPENSION = listed("account-suspension/");
 
     private ValueNames() {}

@@ -1,6 +1,8 @@
 package io.coffer.common.metadata.identity;
 
+import io.coffer.common.codec.Messages;
 import io.coffer.proto.metadata.IdentityMessages;
+import java.nio.ByteBuffer;
 
 /**
  * The hash of a user's password, and how it was tried.
@@ -25,6 +27,14 @@ public record Password(
     @Override
     public String toString() {
         return "Password[hidden]";
+    }
+
+    public ByteBuffer toBytes() {
+        return ByteBuffer.wrap(toMessage().toByteArray());
+    }
+
+    public static Password fromBytes(ByteBuffer bytes) {
+        return fromMessage(Messages.parse(IdentityMessages.Password.parser(), bytes));
     }
 
     IdentityMessages.Password toMessage() {

@@ -85,6 +85,19 @@ final class AccountCommand extends Noun {
     }
 
     @Command(
+            name = "password",
+            description = "Set the password with which an account's root signs in to the console. It is read from the terminal or from standard input.",
+            mixinStandardHelpOptions = true)
+    int password(
+            @Parameters(paramLabel = "ID", description = "The account's id or name.") String account,
+            @Option(names = "--remove", description = "Remove the password.") boolean remove)
+            throws AdminFailure {
+        return remove
+                ? tell("DELETE", "accounts", account, "password")
+                : send("PUT", Map.of("password", new PasswordPrompt().readNew()), "accounts", account, "password");
+    }
+
+    @Command(
             name = "disable",
             description = "Disable an account, so that all its keys are refused.",
             mixinStandardHelpOptions = true)

@@ -1,5 +1,6 @@
 package io.coffer.gateway.access.browser;
 
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.gateway.access.auth.Credential;
@@ -7,10 +8,13 @@ import io.coffer.gateway.access.auth.CredentialSource;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.auth.SessionTokens;
+import io.coffer.gateway.access.identity.Passwords;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.Headers;
+import io.coffer.gateway.store.metadata.MetadataService;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -37,13 +41,18 @@ public final class BrowserSessions {
     private final ConsoleSettings settings;
     private final CredentialSource credentials;
     private final SessionTokens tokens;
+    private final Passwords passwords;
+    private final SignOuts signOuts;
+    private final PendingSignIns pending;
     private final Cookie cookie;
     private final InstantSource clock;
     private final SecureRandom random;
 
     public BrowserSessions(
             ConsoleSettings settings,
+            MetadataService metadata,
             CredentialSource credentials,
+            Passwords passwords,
             SecretSealer sealer,
             InstantSource clock,
             SecureRandom random) {
@@ -51,12 +60,24 @@ public final class BrowserSessions {
         this.credentials = credentials;
         this.tokens = new SessionTokens(sealer);
         this.cookie = new Cookie("coffer-session-" + sealer.sealer().fingerprint());
+        this.passwords = passwords;
+        this.signOuts = new SignOuts(metadata, clock);
+        this.pending = new PendingSignIns(sealer.sealer(), clock);
         this.clock = clock;
         this.random = random;
     }
 
     public Cookie cookie() {
         return cookie;
+    }
+
+    public PendingSignIns pending() {
+        return pending;
+    }
+
+    /** How often an open page should renew its session. A few renewals may fail before it expires. */
+    public Duration renewalInterval() {
+        return settings.sessionLife().dividedBy(4);
     }
 
     /** Begins a session for the holder of a permanent key. */
@@ -76,9 +97,25 @@ public final class BrowserSessions {
         return begin(proven.identity().standing().lineage(), Session.Terms.NONE);
     }
 
-    private SignedIn begin(Lineage lineage, Session.Terms terms) throws RequestException {
+    /** Begins a session for somebody who has just proved who they are. */
+    public SignedIn begin(Lineage lineage, Session.Terms terms) throws RequestException {
         String id = "WEB" + HexFormat.of().withUpperCase().toHexDigits(random.nextLong());
         return issue(id, clock.millis(), lineage, terms);
+    }
+
+    /** Gives a session a new token, up to the limit that counts from its sign-in. */
+    public SignedIn renew(SignedIn current) throws RequestException {
+        Session session = current.session();
+        signOuts.refresh(session.account());
+        if (open(current.token()).isEmpty()) {
+            throw new RequestException(RequestError.NOT_SIGNED_IN);
+        }
+        return issue(session.accessKey(), session.issuedMillis(), session.lineage(), session.terms());
+    }
+
+    /** Ends a session with all its tokens. */
+    public void end(SignedIn current) throws RefusedException, RequestException {
+        signOuts.add(current.session(), clock.millis() + settings.sessionLife().toMillis());
     }
 
     private SignedIn issue(String id, long signedInMillis, Lineage lineage, Session.Terms terms)
@@ -119,15 +156,33 @@ public final class BrowserSessions {
     private Optional<SignedIn> open(String token) throws RequestException {
         Session session = tokens.open(token, SessionTokens.Use.BROWSER).orElse(null);
         long now = clock.millis();
-        if (session == null || now >= session.expiresMillis()) {
+        if (session == null || now >= session.expiresMillis() || signOuts.contains(session)) {
             return Optional.empty();
         }
-        return credentials.find(session.lineage().accessKey()).stream()
+        return credential(session, token).stream()
                 .flatMap(found -> found.signing(now).stream())
                 .filter(one -> one.enabled() && one.account().enabled())
                 .map(Credential::identity)
                 .filter(identity -> identity.standing().lineage().equals(session.lineage()))
                 .findFirst()
                 .map(identity -> new SignedIn(session, identity, token));
+    }
+
+    private Optional<Credential> credential(Session session, String token) throws RequestException {
+        Lineage lineage = session.lineage();
+        if (!lineage.accessKey().isEmpty()) {
+            return credentials.find(lineage.accessKey());
+        }
+        if (lineage.entity().isEmpty() && !passwords.isCurrent(lineage)) {
+            return Optional.empty();
+        }
+        try {
+            return credentials.findSession(token, SessionTokens.Use.BROWSER);
+        } catch (RequestException e) {
+            if (e.error() == RequestError.EXPIRED_TOKEN) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 }

@@ -19,7 +19,10 @@ record ConfiguredProvider(ProviderSettings settings, IdTokens tokens) {
     }
 
     Person verify(String text) throws RequestException {
-        IdToken token = tokens.verify(text, settings.issuer(), settings.clientIds());
+        return personOf(tokens.verify(text, settings.issuer(), settings.clientIds()));
+    }
+
+    Person personOf(IdToken token) throws RequestException {
         List<String> names = token.texts(settings.nameClaim());
         if (names.size() != 1 || names.getFirst().isBlank()) {
             throw new RequestException(

@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class Federation {
     private static final Logger LOG = LoggerFactory.getLogger(Federation.class);
 
+    private final Sources sources;
     private final FederationSettings settings;
     private final Entities entities;
     private final FederatedUsers users;
@@ -44,6 +45,7 @@ public final class Federation {
     public record Vouched(IdToken token, OpenIdProvider provider) {}
 
     public Federation(Sources sources, Outbound outbound, Identities identities, AuditLog audit, InstantSource clock) {
+        this.sources = sources;
         this.settings = sources.settings();
         this.entities = identities.entities();
         this.users = new FederatedUsers(identities);
@@ -62,7 +64,7 @@ public final class Federation {
 
     /** Logs a person of the directory in. */
     public Login withPassword(String name, String password) throws RequestException {
-        if (settings.ldap().urls().isEmpty()) {
+        if (!hasDirectory()) {
             throw new RequestException(RequestError.ACCESS_DENIED, "No directory is configured.");
         }
         return admit(settings.ldap().account(), directory.verify(name, password));
@@ -79,6 +81,38 @@ public final class Federation {
                                 "No provider is configured for the issuer and the audience of the token.")
                         .because("no provider is configured for " + claimed));
         return admit(provider.settings().account(), provider.verify(token));
+    }
+
+    public boolean hasDirectory() {
+        return !settings.ldap().urls().isEmpty();
+    }
+
+    /** The providers at which browsers can sign in. */
+    public List<ProviderSettings> providersOfConsole() {
+        return settings.openid().stream().filter(one -> !one.console().clientId().isEmpty()).toList();
+    }
+
+    /** The provider's page at which a browser signs in. With {@code fresh}, the provider asks again even if it remembers the person. */
+    public String signInPage(CodeRequest request, boolean fresh) throws RequestException {
+        return flow(request).address(request, fresh);
+    }
+
+    /**
+     * Logs the person in whose browser has come back from that page.
+     *
+     * @param issuer the parameter {@code iss} that came with the code; empty if there was none
+     */
+    public Login withCode(CodeRequest request, String code, String issuer) throws RequestException {
+        CodeFlow flow = flow(request);
+        return admit(flow.provider().settings().account(), flow.redeem(request, code, issuer));
+    }
+
+    private CodeFlow flow(CodeRequest request) throws RequestException {
+        return providers.stream()
+                .filter(one -> one.settings().name().equals(request.provider()) && providersOfConsole().contains(one.settings()))
+                .findFirst()
+                .map(one -> new CodeFlow(one, sources))
+                .orElseThrow(() -> new RequestException(RequestError.INVALID_ARGUMENT, "No provider of this name is configured for the console."));
     }
 
     /** Logs the holder of a client certificate in. */
@@ -123,7 +157,7 @@ public final class Federation {
      * @param name of one user; empty for all that are enabled
      */
     public List<User> rebind(Caller caller, String name) throws RequestException {
-        if (settings.ldap().urls().isEmpty()) {
+        if (!hasDirectory()) {
             throw new RequestException(
                     RequestError.INVALID_INPUT,
                     "This process has no directory in its configuration. In a cluster, ask a gateway.");
@@ -147,7 +181,7 @@ public final class Federation {
 
     /** The job that compares this gateway's share of the users with the directory; empty if no directory is configured. */
     public Optional<Job> job(GatewayShare.Source share) {
-        if (settings.ldap().urls().isEmpty()) {
+        if (!hasDirectory()) {
             return Optional.empty();
         }
         Job.Pass pass = () -> {

@@ -153,7 +153,11 @@ final class IdTokens {
         return parsed;
     }
 
-    private ProviderKeys keysOf(String issuer) {
+    WebClient web() {
+        return web;
+    }
+
+    ProviderKeys keysOf(String issuer) {
         return providers.computeIfAbsent(issuer, _ -> new ProviderKeys(issuer, web, clock));
     }
 

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,7 +50,7 @@ final class ProviderKeys {
     private Instant attempted = Instant.EPOCH;
     private String problem = "";
 
-    private record Fetched(JWKSet keys, Instant time) {}
+    private record Fetched(JWKSet keys, Map<String, Object> discovery, Instant time) {}
 
     /** @param issuer without a slash at its end */
     ProviderKeys(String issuer, WebClient web, InstantSource clock) {
@@ -91,6 +92,16 @@ final class ProviderKeys {
         }
     }
 
+    /** An address in the provider's discovery document, such as {@code token_endpoint}. */
+    URI endpoint(String name) throws IOException {
+        current();
+        try {
+            return address(Objects.requireNonNull(known).discovery(), name);
+        } catch (URISyntaxException e) {
+            throw new IOException("the discovery document's " + name + " is malformed", e);
+        }
+    }
+
     /** A time in the future does not count: the clock was set back. */
     private boolean isWithin(Duration span, Instant since) {
         Duration passed = Duration.between(since, clock.instant());
@@ -99,7 +110,7 @@ final class ProviderKeys {
 
     private void attempt() {
         try {
-            known = new Fetched(fetch(), clock.instant());
+            known = fetch();
             problem = "";
         } catch (IOException e) {
             if (problem.isEmpty()) {
@@ -111,14 +122,17 @@ final class ProviderKeys {
         }
     }
 
-    private JWKSet fetch() throws IOException {
+    private Fetched fetch() throws IOException {
         try {
-            URI discovery = new URI(issuer + "/.well-known/openid-configuration");
-            JWKSet keys = JWKSet.parse(document(keysAddress(discovery))).toPublicJWKSet();
+            Map<String, Object> discovery = document(new URI(issuer + "/.well-known/openid-configuration"));
+            if (!(discovery.get("issuer") instanceof String named) || !IdTokens.issuer(named).equals(issuer)) {
+                throw new IOException("the discovery document is that of another issuer");
+            }
+            JWKSet keys = JWKSet.parse(document(address(discovery, "jwks_uri"))).toPublicJWKSet();
             if (keys.size() > MAX_KEYS) {
                 throw new IOException("the provider has more than " + MAX_KEYS + " keys");
             }
-            return keys;
+            return new Fetched(keys, discovery, clock.instant());
         } catch (ParseException | URISyntaxException | RuntimeException e) {
             // The parser throws unchecked exceptions, too. Its messages may quote the answer, which is a stranger's
             // text.
@@ -126,19 +140,14 @@ final class ProviderKeys {
         }
     }
 
-    private URI keysAddress(URI discovery) throws IOException, ParseException, URISyntaxException {
-        Map<String, Object> document = document(discovery);
-        if (!(document.get("issuer") instanceof String named)
-                || !IdTokens.issuer(named).equals(issuer)) {
-            throw new IOException("the discovery document is that of another issuer");
-        }
-        if (!(document.get("jwks_uri") instanceof String text)) {
-            throw new IOException("the discovery document has no jwks_uri");
+    private URI address(Map<String, Object> discovery, String name) throws IOException, URISyntaxException {
+        if (!(discovery.get(name) instanceof String text)) {
+            throw new IOException("the discovery document has no " + name);
         }
         URI address = new URI(text);
         String scheme = String.valueOf(address.getScheme());
-        if (address.getHost() == null || !(scheme.equals("https") || scheme.equals(discovery.getScheme()))) {
-            throw new IOException("the discovery document's jwks_uri is not an https address");
+        if (address.getHost() == null || !(scheme.equals("https") || issuer.startsWith(scheme + "://"))) {
+            throw new IOException("the discovery document's " + name + " is not an https address");
         }
         return address;
     }

@@ -17,6 +17,7 @@ import java.util.List;
  * @param groupsClaim the claim with group names; empty for none
  * @param policyClaim the claim with names of managed policies; empty for none
  * @param policies managed policies for all its users
+ * @param console how the provider's people sign in to the web console
  */
 public record ProviderSettings(
         String name,
@@ -27,14 +28,33 @@ public record ProviderSettings(
         String nameClaim,
         String groupsClaim,
         String policyClaim,
-        List<String> policies) {
+        List<String> policies,
+        Console console) {
     public ProviderSettings {
         clientIds = List.copyOf(clientIds);
         policies = List.copyOf(policies);
     }
 
     public ProviderSettings() {
-        this("", "", List.of(), "", "", "sub", "groups", "", List.of());
+        this("", "", List.of(), "", "", "sub", "groups", "", List.of(), new Console());
+    }
+
+    /**
+     * The console as a client of the provider.
+     *
+     * @param clientId the one of {@code client-ids} with which the console signs people in; empty if it does not. See docs/console/sign-in.md#openid
+     * @param clientSecretFile a file with the client's secret; empty for a public client. It is read on each use
+     * @param scopes the scopes that the console requests
+     * @param label the provider's name on the sign-in page; empty for its {@code name}
+     */
+    public record Console(String clientId, String clientSecretFile, List<String> scopes, String label) {
+        public Console {
+            scopes = List.copyOf(scopes);
+        }
+
+        public Console() {
+            this("", "", List.of("openid", "profile", "email"), "");
+        }
     }
 
     /** Not part of the constructor, since the defaults alone are no provider. */
@@ -50,6 +70,10 @@ public record ProviderSettings(
         }
         if (clientIds.isEmpty() || account.isEmpty() || nameClaim.isEmpty()) {
             throw new IllegalArgumentException("the provider " + name + " needs client-ids, account and name-claim");
+        }
+        if (!console.equals(new Console()) && !(clientIds.contains(console.clientId()) && console.scopes().contains("openid"))) {
+            throw new IllegalArgumentException(
+                    "the console of the provider " + name + " needs a client-id from client-ids, and the scope openid");
         }
     }
 }

@@ -51,6 +51,11 @@ public final class Sources {
         Sources sources =
                 new Sources(settings, files, trusts, clients.isEmpty() ? List.of() : certificates(clients, files));
         sources.bindPassword();
+        for (ProviderSettings provider : settings.openid()) {
+            if (!provider.console().clientSecretFile().isEmpty()) {
+                sources.secretIn(provider.console().clientSecretFile());
+            }
+        }
         return sources;
     }
 
@@ -87,9 +92,10 @@ public final class Sources {
 
     String bindPassword() throws IOException {
         String file = settings.ldap().bindPasswordFile();
-        if (file.isEmpty()) {
-            return settings.ldap().bindPassword();
-        }
+        return file.isEmpty() ? settings.ldap().bindPassword() : secretIn(file);
+    }
+
+    String secretIn(String file) throws IOException {
         String password = new String(files.read(file), StandardCharsets.UTF_8).replaceFirst("[\\r\\n]+\\z", "");
         if (password.isEmpty()) {
             throw new IOException(file + " holds no password");

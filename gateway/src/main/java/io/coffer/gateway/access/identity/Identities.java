@@ -46,7 +46,7 @@ public record Identities(
                 entities,
                 new ManagedPolicies(entities),
                 new AccessKeys(store, entities, access, sealer, switches, clock, texts),
-                new Passwords(entities, shares.passwords(), clock, random),
+                new Passwords(entities, new RootPasswords(metadata, clock), access, shares.passwords(), clock, random),
                 new Tenants(store, switches, clock),
                 new Sessions(store, credentials, new SessionTokens(sealer), clock, texts),
                 new KeyUses(store),

@@ -1,5 +1,9 @@
 package io.coffer.gateway.access.identity;
 
+import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.identity.Lineage;
+import io.coffer.common.metadata.identity.OperatorRole;
 import io.coffer.common.metadata.identity.Password;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.share.Party;
@@ -9,26 +13,34 @@ import io.coffer.gateway.core.error.RequestException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The passwords of users. Tries are counted in the cluster before a password is looked at, so many gateways give no more of them. Thread-safe. */
+/** The passwords of users and of accounts' roots. Tries are counted in the cluster before a password is looked at, so many gateways give no more of them. Thread-safe. */
 public final class Passwords {
     /** After so many wrong tries in a row there is one in each {@link #PAUSE}. */
     static final int FREE_TRIES = 10;
 
     static final Duration PAUSE = Duration.ofMinutes(5);
 
+    private static final String NO_PASSWORD = "the user has no password";
     private static final int MIN_LENGTH = 8;
     private static final int MAX_LENGTH = 128;
 
     private final Entities entities;
+    private final RootPasswords roots;
+    private final IdentityAccess access;
     private final InstantSource clock;
     private final SecureRandom random;
     private final Turns hashing;
 
-    Passwords(Entities entities, Turns hashing, InstantSource clock, SecureRandom random) {
+    Passwords(Entities entities, RootPasswords roots, IdentityAccess access, Turns hashing, InstantSource clock, SecureRandom random) {
         this.hashing = hashing;
         this.entities = entities;
+        this.roots = roots;
+        this.access = access;
         this.clock = clock;
         this.random = random;
     }
@@ -68,6 +80,38 @@ public final class Passwords {
                         : stored.withPassword(null).withoutSessions());
     }
 
+    /** Gives an account's root a new password, which ends the sessions of the old one. */
+    public Password setOfRoot(Caller caller, Account account, String password) throws RequestException {
+        requireMayChangeRoot(caller, account);
+        Password hashed = hash(caller, password, false);
+        roots.change(account.id(), _ -> Optional.of(hashed));
+        return hashed;
+    }
+
+    public void removeOfRoot(Caller caller, Account account) throws RequestException {
+        requireMayChangeRoot(caller, account);
+        roots.change(account.id(), _ -> Optional.empty());
+    }
+
+    /** The password is worth as much as a key of the account's root, and that of the root account makes a full operator. */
+    private void requireMayChangeRoot(Caller caller, Account account) throws RequestException {
+        access.requireMayChangeKeys(caller, account.id(), null);
+        if (account.root() && caller.operator() != OperatorRole.FULL) {
+            throw new RequestException(RequestError.ACCESS_DENIED, "Only a full operator may change this password.");
+        }
+    }
+
+    public boolean rootHasOne(AccountId account) throws RequestException {
+        return roots.find(account).isPresent();
+    }
+
+    /** Whether the root's password is still the one with which a session began. A change elsewhere is noticed within a second. */
+    public boolean isCurrent(Lineage ofRoot) throws RequestException {
+        Predicate<Password> same = password -> Lineage.of(ofRoot.account(), password).equals(ofRoot);
+        return roots.recent(ofRoot.account()).filter(same).isPresent()
+                || roots.find(ofRoot.account()).filter(same).isPresent();
+    }
+
     /**
      * Checks a password. Every refusal is the same AccessDenied, with the reason for the operator alone, and costs a hash. The protocol decides
      * what a password that {@link Password#resetRequired} is good for.
@@ -77,56 +121,85 @@ public final class Passwords {
      * @return the user as it is stored now
      */
     public User verify(Party sender, @Nullable User claimed, String password) throws RequestException {
-        try (Turns.Turn _ = hashing.enter(sender)) {
-            String barred = claimed == null ? "there is no such user" : barred(claimed);
-            if (claimed == null || barred != null) {
-                PasswordHash.of(password, random);
-                throw wrong(String.valueOf(barred));
+        if (claimed == null) {
+            throw refuse(sender, password, "there is no such user");
+        }
+        if (!claimed.enabled()) {
+            throw refuse(sender, password, "the user is disabled");
+        }
+        Keeper<User> keeper = step -> entities.note(claimed, stored -> {
+            if (!stored.enabled()) {
+                throw wrong("the user is disabled");
             }
-            String hash = password(entities.note(
-                            claimed,
-                            stored -> stored.withPassword(triable(stored).tried(clock.millis()))))
-                    .hash();
+            return stored.withPassword(step.apply(require(stored.password())));
+        });
+        return verify(sender, claimed.password(), password, keeper, User::password);
+    }
+
+    /** The same for an account's root. */
+    public Password verifyOfRoot(Party sender, @Nullable Account claimed, String password) throws RequestException {
+        if (claimed == null) {
+            throw refuse(sender, password, "there is no such account");
+        }
+        Keeper<Password> keeper = step -> roots.change(claimed.id(), stored -> Optional.of(step.apply(require(stored.orElse(null)))))
+                .orElseThrow();
+        return verify(sender, roots.find(claimed.id()).orElse(null), password, keeper, stored -> stored);
+    }
+
+    /** Changes the stored password by compare-and-set, and returns the record that holds it. */
+    private interface Keeper<T> {
+        T note(Step step) throws RequestException;
+    }
+
+    private interface Step {
+        Password apply(Password stored) throws RequestException;
+    }
+
+    private <T> T verify(
+            Party sender, @Nullable Password known, String password, Keeper<T> keeper, Function<T, @Nullable Password> in)
+            throws RequestException {
+        if (known == null || isPaused(known)) {
+            throw refuse(sender, password, known == null ? NO_PASSWORD : paused(known));
+        }
+        try (Turns.Turn _ = hashing.enter(sender)) {
+            T tried = keeper.note(stored -> {
+                if (isPaused(stored)) {
+                    throw wrong(paused(stored));
+                }
+                return stored.tried(clock.millis());
+            });
+            String hash = require(in.apply(tried)).hash();
             if (!PasswordHash.matches(hash, password)) {
                 throw wrong("the password is wrong");
             }
-            return entities.note(claimed, stored -> {
-                if (!password(stored).hash().equals(hash)) {
+            return keeper.note(stored -> {
+                if (!stored.hash().equals(hash)) {
                     throw wrong("the password was changed meanwhile");
                 }
-                return stored.withPassword(password(stored).used(clock.millis()));
+                return stored.used(clock.millis());
             });
         }
     }
 
-    private Password triable(User user) throws RequestException {
-        String barred = barred(user);
-        if (barred != null) {
-            throw wrong(barred);
+    private RequestException refuse(Party sender, String password, String why) throws RequestException {
+        try (Turns.Turn _ = hashing.enter(sender)) {
+            PasswordHash.of(password, random);
+            return wrong(why);
         }
-        return password(user);
     }
 
-    private @Nullable String barred(User user) {
-        Password password = user.password();
-        if (password == null) {
-            return "the user has no password";
-        }
-        if (!user.enabled()) {
-            return "the user is disabled";
-        }
-        boolean paused = password.tries() >= FREE_TRIES
-                && Math.abs(clock.millis() - password.lastTryMillis()) < PAUSE.toMillis();
-        return paused
-                ? "the password was wrong " + password.tries() + " times, and may be tried once in " + PAUSE.toMinutes()
-                        + " minutes"
-                : null;
+    private boolean isPaused(Password password) {
+        return password.tries() >= FREE_TRIES && Math.abs(clock.millis() - password.lastTryMillis()) < PAUSE.toMillis();
     }
 
-    private static Password password(User user) throws RequestException {
-        Password password = user.password();
+    private static String paused(Password password) {
+        return "the password was wrong " + password.tries() + " times, and may be tried once in " + PAUSE.toMinutes()
+                + " minutes";
+    }
+
+    private static Password require(@Nullable Password password) throws RequestException {
         if (password == null) {
-            throw wrong("the user has no password");
+            throw wrong(NO_PASSWORD);
         }
         return password;
     }

@@ -104,7 +104,7 @@ abstract class AdminFixture {
     final Identities identities =
             Identities.of(metadata, credentials, sealer, profiles, clock, new SecureRandom(), Shares.standard());
     final BrowserSessions browsers =
-            new BrowserSessions(new ConsoleSettings(), credentials, sealer, clock, new SecureRandom());
+            new BrowserSessions(new ConsoleSettings(), metadata, credentials, identities.passwords(), sealer, clock, new SecureRandom());
     final List<AuditEvent> events = new ArrayList<>();
     final Domains domains =
             new Domains(metadata, sealer.sealer(), new Hosts(profiles, List.of("s3.example.com")), clock);

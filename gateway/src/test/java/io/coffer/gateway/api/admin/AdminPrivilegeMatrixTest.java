@@ -36,6 +36,14 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             *         GET whoami
             *         GET session
             #         POST session {}
+            #         POST session/openid {}
+            -*        GET session/methods
+            *         POST session/renew
+            *         DELETE session
+            *         PUT password {}
+            FTA       PUT accounts/lab/password {'password':'short'}
+            FTA       DELETE accounts/lab/password
+            F         PUT accounts/root/password {'password':'short'}
             FORTALPS  POST explain {'action':'s3:GetObject','resource':'b/k','account':'lab','user':'ann'}
             FORTt     GET tenants
             F         POST tenants {'name':'new'}
@@ -236,6 +244,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
         }
         assertThat(wrong).isEmpty();
         tried.add("GetOpenApi");
+        tried.add("GetSignInMethods");
         assertThat(tried)
                 .containsExactlyInAnyOrderElementsOf(
                         service.routes().stream().map(Route::name).toList());

@@ -29,6 +29,7 @@ public final class IdentityRoutes {
                         accountSettings(
                                 new AccountBlockOperations(reach, parts),
                                 new AccountOwnershipOperations(reach, parts.newBuckets())),
+                        new PasswordRoutes(parts, reach).routes(),
                         EntityRoutes.of(parts, reach),
                         keys(new KeyOperations(parts, reach), new KeyLists(parts, reach)))
                 .flatMap(List::stream)

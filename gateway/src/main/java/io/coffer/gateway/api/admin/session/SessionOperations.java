@@ -1,5 +1,7 @@
 package io.coffer.gateway.api.admin.session;
 
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.browser.BrowserSessions;
 import io.coffer.gateway.access.browser.SignedIn;
@@ -43,14 +45,19 @@ final class SessionOperations {
             List<String> routes,
 
             @Meaning("The URL that S3 clients should use.") String s3Address,
-            @Meaning("The default comes first.") List<String> regions) {}
+            @Meaning("The default comes first.") List<String> regions,
+@Meaning("How often an open page should call RenewSession.") long renewEveryMillis,
+OwnPassword password) {}
 
-    BrowserSession signIn(AdminRequest request) throws AdminException, RequestException {
-        return begin(
-                request, sessions.withKey(request.required("accessKey"), Secret.of(request.required("secretKey"))));
+    /** Whether the caller has a password that it can change. */
+    enum OwnPassword {
+        SET,
+        /** An account's root can give itself one. */
+        UNSET,
+        NOT_OFFERED
     }
 
-    private BrowserSession begin(AdminRequest request, SignedIn session) throws RequestException {
+    BrowserSession begin(AdminRequest request, SignedIn session) throws RequestException {
         Request http = request.signed();
         request.browser().uses(session);
         request.browser().event().by(session.identity());
@@ -74,6 +81,36 @@ final class SessionOperations {
                 parts.s3Address().forSenderOf(request.signed().headers()),
                 Stream.concat(Stream.of(regions.standard()), regions.named().stream())
                         .distinct()
-                        .toList());
+                        .toList(),
+                sessions.renewalInterval().toMillis(),
+                password(caller));
+    }
+
+    private OwnPassword password(Caller caller) throws RequestException {
+        String user = caller.user();
+        if (user == null || !caller.identity().standing().isHolder()) {
+            return OwnPassword.NOT_OFFERED;
+        }
+        if (user.isEmpty()) {
+            return parts.identities().passwords().rootHasOne(caller.account().id()) ? OwnPassword.SET : OwnPassword.UNSET;
+        }
+        return parts.identities().entities().withId(User.class, user).map(User::password).isPresent()
+                ? OwnPassword.SET
+                : OwnPassword.NOT_OFFERED;
+    }
+
+    void renew(AdminRequest request) throws AdminException, RequestException {
+        request.browser().setCookie(sessions.cookie().set(sessions.renew(current(request)).token(), request.signed().secure()));
+    }
+
+    /** The browser loses its cookie even if the sign-out cannot be stored. */
+    void end(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        SignedIn session = current(request);
+        request.browser().setCookie(sessions.cookie().remove(request.signed().secure()));
+        sessions.end(session);
+    }
+
+    private static SignedIn current(AdminRequest request) throws AdminException {
+        return request.browser().session().orElseThrow(() -> AdminException.invalid("a signed request has no session"));
     }
 }

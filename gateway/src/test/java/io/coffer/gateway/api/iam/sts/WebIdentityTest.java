@@ -257,7 +257,8 @@ final class WebIdentityTest {
                         "preferred_username",
                         "groups",
                         policyClaim,
-                        List.of())));
+                        List.of(),
+                        new ProviderSettings.Console())));
     }
 
     private JWTClaimsSet.Builder person(String subject, String name) {

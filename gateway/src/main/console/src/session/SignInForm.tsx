@@ -1,0 +1,95 @@
+import { Alert, Button, Stack, Text, TextInput } from "@mantine/core";
+import { useMutation } from "@tanstack/react-query";
+import { CircleAlert, KeyRound } from "lucide-react";
+import { type ChangeEvent, useState } from "react";
+import { admin, answer, type Schema } from "../api/admin";
+import { isRefusal } from "../api/http";
+import { causeOf } from "../ui/Failure";
+import { NewPassword } from "./NewPassword";
+import { remembered } from "./remembered";
+import { tellOtherTabs } from "./tabs";
+import { t } from "./texts";
+
+export type Method = "password" | "key" | "directory";
+
+interface Props {
+  method: Method;
+  previous?: Schema["Sender"];
+  onDone: (session: Schema["BrowserSession"]) => void;
+}
+
+export function SignInForm({ method, previous, onDone }: Props) {
+  const [account, setAccount] = useState(previous?.account ?? remembered.get("account"));
+  const previousKey = previous?.kind === "LOGIN" ? undefined : previous?.accessKey;
+  const [name, setName] = useState((method === "key" ? previousKey : previous?.user) ?? "");
+  const [secret, setSecret] = useState("");
+  const [newPassword, setNewPassword] = useState<string>();
+  const bodies = {
+    key: { accessKey: name.trim(), secretKey: secret.trim() },
+    password: { account: account.trim(), user: name.trim(), password: secret, newPassword },
+    directory: { directoryUser: name, password: secret },
+  };
+  const signIn = useMutation({
+    mutationFn: () => answer(admin.POST("/v1/session", { body: bodies[method] })),
+    gcTime: 0,
+    onSuccess: (session) => {
+      remembered.set("method", method);
+      if (method === "password") remembered.set("account", account);
+      tellOtherTabs("signed-in");
+      onDone(session);
+    },
+    onError: (error) => isRefusal(error, "PasswordChangeRequired") && setNewPassword((typed) => typed ?? ""),
+  });
+  const field = (value: string, set: (typed: string) => void) => ({
+    value,
+    onChange: (event: ChangeEvent<HTMLInputElement>) => set(event.target.value),
+    required: true,
+    withAsterisk: false,
+  });
+  const asksForChange = isRefusal(signIn.error, "PasswordChangeRequired") && newPassword !== secret;
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        signIn.mutate();
+      }}
+    >
+      <Stack>
+        {method === "password" && <TextInput label={t.account} {...field(account, setAccount)} />}
+        <TextInput
+          label={method === "key" ? t.accessKey : t.user}
+          {...field(name, setName)}
+          required={method !== "password"}
+          placeholder={method === "password" ? t.emptyForRoot : undefined}
+          autoComplete="username"
+        />
+        <TextInput
+          type="password"
+          label={method === "key" ? t.secretKey : t.password}
+          {...field(secret, setSecret)}
+          autoComplete="current-password"
+        />
+        {newPassword !== undefined && (
+          <>
+            <Alert icon={<KeyRound />}>{t.mustChange}</Alert>
+            <NewPassword value={newPassword} onChange={setNewPassword} />
+          </>
+        )}
+        {signIn.error && !asksForChange && (
+          <Alert color="red" icon={<CircleAlert />}>
+            {causeOf(signIn.error)}
+          </Alert>
+        )}
+        <Button type="submit" mt={4} loading={signIn.isPending}>
+          {t.signIn}
+        </Button>
+        {method === "key" && !previous && (
+          <details className="as-command">
+            <summary>{t.whereIsKey}</summary>
+            <Text c="dimmed">{t.whereIsKeyText}</Text>
+          </details>
+        )}
+      </Stack>
+    </form>
+  );
+}

@@ -1,0 +1,85 @@
+package io.coffer.gateway.api.admin.identity;
+
+import static io.coffer.gateway.api.admin.route.Access.FULL;
+import static io.coffer.gateway.api.admin.route.Access.SIGNED;
+import static io.coffer.gateway.api.admin.route.Route.route;
+
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.identity.Lineage;
+import io.coffer.common.metadata.identity.Session;
+import io.coffer.common.metadata.identity.User;
+import io.coffer.gateway.access.browser.SignedIn;
+import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.identity.Passwords;
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.policy.Principal;
+import java.util.List;
+
+/** The routes for the password of an account's root, and for the caller's own. Thread-safe. */
+record PasswordRoutes(AdminParts parts, AdminScopeCheck reach) {
+    private static final String CHANGE = "iam:ChangePassword";
+
+    List<Route> routes() {
+        String ofRoot = " accounts/{account}/password";
+        Field password = Field.text("password", "The new password.").needed();
+        return List.of(
+                route("PutRootPassword", "PUT" + ofRoot, FULL.orOwn("iam:UpdateLoginProfile"),
+                                "Sets the password of an account's root. Users without an operator's role are refused, whatever their policies allow.")
+                        .body(password)
+                        .does(request -> passwords().setOfRoot(request.caller(), account(request), request.required("password"))),
+                route("DeleteRootPassword", "DELETE" + ofRoot, FULL.orOwn("iam:DeleteLoginProfile"),
+                                "Removes the password of an account's root, which ends the sessions that began with it.")
+                        .does(request -> passwords().removeOfRoot(request.caller(), account(request))),
+                route("ChangeOwnPassword", "PUT password", SIGNED,
+                                "Changes the caller's password. The calling browser stays signed in, and others are signed out.")
+                        .body(password, Field.text("oldPassword", "The current password.").needed())
+                        .does(this::changeOwn));
+    }
+
+    private Passwords passwords() {
+        return parts.identities().passwords();
+    }
+
+    private Account account(AdminRequest request) throws AdminException, RequestException {
+        Account account = reach.account(request);
+        reach.require(request, account, NamedEntities.rootArn(account), "");
+        return account;
+    }
+
+    private void changeOwn(AdminRequest request) throws AdminException, RequestException {
+        String password = request.required("password");
+        String old = request.required("oldPassword");
+        Caller caller = request.caller();
+        Account account = caller.account();
+        if (!caller.identity().standing().isHolder()) {
+            throw AdminException.denied("a service account or a limited session cannot change a password");
+        }
+        Lineage before = caller.identity().standing().lineage();
+        if (caller.identity().principal() instanceof Principal.User self) {
+            User user = new NamedEntities(parts, reach).selfOrAllowed(request, account, self.name(), CHANGE);
+            User changed = passwords().set(caller, passwords().verify(Party.of(account), user, old), password, false);
+            staySignedIn(request, new Lineage(account.id(), user.id(), changed.sessionEpoch(), before.accessKey(), before.secretMark()));
+        } else {
+            passwords().verifyOfRoot(Party.of(account), account, old);
+            Lineage after = Lineage.of(account.id(), passwords().setOfRoot(caller, account, password));
+            if (before.accessKey().isEmpty()) {
+                staySignedIn(request, after);
+            }
+        }
+    }
+
+    /** The change has ended the caller's session together with all others. */
+    private void staySignedIn(AdminRequest request, Lineage lineage) throws RequestException {
+        if (request.browser().session().isPresent()) {
+            SignedIn next = parts.browsers().begin(lineage, Session.Terms.NONE);
+            request.browser().setCookie(parts.browsers().cookie().set(next.token(), request.signed().secure()));
+        }
+    }
+}

@@ -1,0 +1,149 @@
+package io.coffer.gateway.api.admin.session;
+
+import io.coffer.common.metadata.account.Account;
+import io.coffer.common.metadata.identity.Lineage;
+import io.coffer.common.metadata.identity.Password;
+import io.coffer.common.metadata.identity.Session;
+import io.coffer.common.metadata.identity.User;
+import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.access.browser.PendingSignIns;
+import io.coffer.gateway.access.browser.SignedIn;
+import io.coffer.gateway.access.federation.CodeRequest;
+import io.coffer.gateway.access.federation.Federation;
+import io.coffer.gateway.access.federation.Person;
+import io.coffer.gateway.access.identity.Caller;
+import io.coffer.gateway.access.identity.Passwords;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.share.Party;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.core.error.RequestException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Checks the proofs with which people sign in. Thread-safe. */
+record SignIns(AdminParts parts) {
+    /** Longer than any name that exists. */
+    private static final int MAX_NAME = 255;
+
+    private static final int MAX_LDAP_PASSWORD = 2048;
+    private static final Pattern REDIRECT = Pattern.compile("https?://[!-~&&[^#]]{1,1000}");
+
+    record SignInMethods(
+            @Meaning("Whether people of an LDAP directory can sign in.") boolean directory,
+            List<SignInProvider> providers) {}
+
+    record SignInProvider(String name, String label) {}
+
+    record ProviderPage(String url) {}
+
+    SignInMethods methods() {
+        return new SignInMethods(
+                parts.federation().hasDirectory(),
+                parts.federation().providersOfConsole().stream()
+                        .map(one -> new SignInProvider(one.name(), one.console().label().isEmpty() ? one.name() : one.console().label()))
+                        .toList());
+    }
+
+    ProviderPage beginAtProvider(AdminRequest request) throws AdminException, RequestException {
+        String redirectUri = request.required("redirectUri");
+        if (!REDIRECT.matcher(redirectUri).matches()) {
+            throw AdminException.invalid("'redirectUri' must be the console's address, without a fragment");
+        }
+        CodeRequest asked = CodeRequest.of(request.required("provider"), redirectUri, parts.secrets());
+        String url = parts.federation().signInPage(asked, request.flag("fresh"));
+        request.browser().setCookie(parts.browsers().pending().keep(asked, request.signed().secure()));
+        return new ProviderPage(url);
+    }
+
+    SignedIn check(AdminRequest request) throws AdminException, RequestException {
+        List<String> given = Stream.of("accessKey", "account", "directoryUser", "code").filter(request::has).toList();
+        if (given.size() != 1) {
+            throw AdminException.invalid("give one of 'accessKey', 'account', 'directoryUser' and 'code'");
+        }
+        return switch (given.getFirst()) {
+            case "accessKey" -> withKey(request);
+            case "account" -> withPassword(request);
+            case "directoryUser" -> withDirectory(request);
+            default -> withCode(request);
+        };
+    }
+
+    private SignedIn withKey(AdminRequest request) throws AdminException, RequestException {
+        request.browser().event().detail("method", "key");
+        return parts.browsers().withKey(request.required("accessKey"), Secret.of(request.required("secretKey")));
+    }
+
+    private SignedIn withPassword(AdminRequest request) throws AdminException, RequestException {
+        String accountName = name(request, "account");
+        String userName = request.optional("user").isEmpty() ? "" : name(request, "user");
+        String claimed = userName.isEmpty() ? accountName : userName + '@' + accountName;
+        request.browser().event().detail("method", "password").claimed(claimed);
+        String password = request.required("password");
+        Party client = Party.at(request.signed().peer().address().getAddress(), claimed);
+        Passwords passwords = parts.identities().passwords();
+        Account account = parts.identities().tenants().findAccount(accountName).orElse(null);
+        if (account == null || userName.isEmpty()) {
+            Password proven = passwords.verifyOfRoot(client, account, password);
+            return parts.browsers().begin(Lineage.of(Objects.requireNonNull(account).id(), proven), Session.Terms.NONE);
+        }
+        User user = passwords.verify(
+                client, parts.identities().entities().find(User.class, account.id(), userName).orElse(null), password);
+        SignedIn session = parts.browsers().begin(Lineage.of(user), Session.Terms.NONE);
+        if (!Objects.requireNonNull(user.password()).resetRequired()) {
+            return session;
+        }
+        // That session has shown that the account is enabled. Its token never leaves the gateway.
+        String next = request.optional("newPassword");
+        if (next.isEmpty() || next.equals(password)) {
+            throw new AdminException(403, "PasswordChangeRequired", "this password must be replaced by a different one");
+        }
+        Request http = request.signed();
+        User changed = passwords.set(Caller.of(session.identity(), http.peer(), http.nowMillis()), user, next, false);
+        request.note("passwordChanged", "true");
+        return parts.browsers().begin(Lineage.of(changed), Session.Terms.NONE);
+    }
+
+    private SignedIn withDirectory(AdminRequest request) throws AdminException, RequestException {
+        String name = name(request, "directoryUser");
+        request.browser().event().detail("method", "directory").claimed(name);
+        String password = request.required("password");
+        // Directories written in C may end a password at a zero, and so take it for an empty one.
+        if (password.length() > MAX_LDAP_PASSWORD || password.indexOf('\0') >= 0) {
+            throw AdminException.invalid("'password' must be a text of at most " + MAX_LDAP_PASSWORD + " characters");
+        }
+        return begin(request, parts.federation().withPassword(name, password));
+    }
+
+    private SignedIn withCode(AdminRequest request) throws AdminException, RequestException {
+        Request http = request.signed();
+        request.browser().event().detail("method", "openid");
+        PendingSignIns pending = parts.browsers().pending();
+        CodeRequest asked = pending.require(http.headers(), http.secure(), request.required("state"));
+        request.browser().setCookie(pending.forget(http.secure()));
+        return begin(request, parts.federation().withCode(asked, request.required("code"), request.optional("issuer")));
+    }
+
+    private SignedIn begin(AdminRequest request, Federation.Login login) throws RequestException {
+        Person person = login.person();
+        request.browser()
+                .event()
+                .detail("origin", login.user().origin())
+                .detail("groups", String.join(", ", person.groups()))
+                .detail("policies", String.join(", ", person.policies().orElse(List.of())));
+        return parts.browsers().begin(Lineage.of(login.user()), new Session.Terms("", "", List.of(), Map.of(), person.context()));
+    }
+
+    private static String name(AdminRequest request, String field) throws AdminException {
+        String name = request.required(field);
+        if (name.length() > MAX_NAME || name.chars().anyMatch(Character::isISOControl)) {
+            throw AdminException.invalid("'" + field + "' must be a name of at most " + MAX_NAME + " characters");
+        }
+        return name;
+    }
+}
