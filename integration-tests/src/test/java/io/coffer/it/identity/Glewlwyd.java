@@ -2,6 +2,9 @@ package io.coffer.it.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.RequestOptions;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.URI;
@@ -12,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.util.Map;
 import java.util.UUID;
 import javax.net.ssl.SSLContext;
 
@@ -79,6 +83,21 @@ final class Glewlwyd implements AutoCloseable {
         }
     }
 
+    /** Adds a confidential client that must use authorisation codes. */
+    void addWebClient(String client, String secret, String redirectUri) throws Exception {
+        send(admin, "POST", "/client/", """
+                {"client_id": "%s", "confidential": true, "password": "%s", "enabled": true, "redirect_uri": ["%s"],
+                 "token_endpoint_auth_method": ["client_secret_basic"], "authorization_type": ["code"], "scope": []}""".formatted(client, secret, redirectUri));
+    }
+
+    /** Does for a browser what the provider's login page would, which this installation lacks: it logs in, consents and continues. */
+    void logIn(BrowserContext browser, String login, String client) {
+        browser.request().post(api + "/auth/", RequestOptions.create().setData(Map.of("username", login, "password", login + "-password")));
+        browser.request().put(api + "/auth/grant/" + client, RequestOptions.create().setData(Map.of("scope", "openid")));
+        browser.route(url -> url.startsWith(api + "/oidc/auth?"),
+                route -> route.resume(new Route.ResumeOptions().setUrl(route.request().url() + "&g_continue")));
+    }
+
     /** Signs with a new key from now on, and publishes no other. */
     void rotateKey() throws Exception {
         send(admin, "PUT", "/mod/plugin/oidc", plugin());
@@ -93,7 +112,7 @@ final class Glewlwyd implements AutoCloseable {
                 {"module": "oidc", "name": "oidc", "display_name": "OpenID Connect", "parameters": {
                   "iss": "%s/oidc", "jwt-type": "rsa", "jwt-key-size": "256", "key": "%s", "cert": "%s", "jwks-show": true,
                   "access-token-duration": 300, "refresh-token-duration": 600, "code-duration": 600, "refresh-token-rolling": false,
-                  "allow-non-oidc": false, "auth-type-code-enabled": true, "auth-type-id-token-enabled": true,
+                  "pkce-allowed": true, "allow-non-oidc": false, "auth-type-code-enabled": true, "auth-type-id-token-enabled": true,
                   "auth-type-token-enabled": false, "auth-type-none-enabled": false, "auth-type-password-enabled": false,
                   "auth-type-client-enabled": false, "auth-type-refresh-enabled": false, "subject-type": "public",
                   "name-claim": "mandatory", "email-claim": "mandatory", "scope": []}}""".formatted(

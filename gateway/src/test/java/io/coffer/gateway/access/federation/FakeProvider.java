@@ -31,6 +31,8 @@ public final class FakeProvider implements AutoCloseable {
     private volatile JWK key = newKey("first");
     private volatile String keys = new JWKSet(key).toString();
     private volatile String discovery;
+    private volatile String idToken = "";
+    private volatile String tokenRequest = "";
     private volatile int status = 200;
     private volatile String location = "";
 
@@ -53,7 +55,21 @@ public final class FakeProvider implements AutoCloseable {
                 exchange.close();
             }
         });
+        server.createContext("/realm/token", exchange -> {
+            tokenRequest = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            answer(exchange, "{\"id_token\":\"" + idToken + "\"}");
+        });
         server.start();
+    }
+
+    /** Gives this token for every code from now on. */
+    void redeemCodesFor(JWTClaimsSet.Builder claims) {
+        idToken = sign(claims);
+    }
+
+    /** The body of the last request for a token. */
+    String tokenRequest() {
+        return tokenRequest;
     }
 
     private void answer(HttpExchange exchange, String document) throws IOException {
@@ -77,7 +93,8 @@ public final class FakeProvider implements AutoCloseable {
 
     /** Sets what the discovery document says. */
     void describe(String issuer, String keysAddress) {
-        discovery = "{\"issuer\":\"" + issuer + "\",\"jwks_uri\":\"" + keysAddress + "\"}";
+        discovery = """
+                {"issuer":"%1$s","jwks_uri":"%2$s","authorization_endpoint":"%1$s/auth?p=1","token_endpoint":"%1$s/token"}""".formatted(issuer, keysAddress);
     }
 
     void answerWith(int status, String location) {

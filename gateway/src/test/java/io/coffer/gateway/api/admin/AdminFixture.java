@@ -188,6 +188,10 @@ abstract class AdminFixture {
     String accessKey = "ROOT";
     String secretKey = ROOT_SECRET;
     String sessionToken = "";
+
+    /** The value of a session's cookie, which is sent in place of a signature; empty for none. */
+    String cookie = "";
+
     boolean bodiesComeLate;
 
     @BeforeEach
@@ -201,6 +205,9 @@ abstract class AdminFixture {
     }
 
     FakeExchange run(String method, String target, String body, String signingService) {
+        if (!cookie.isEmpty()) {
+            return ofBrowser(method, target, body, BrowserSessions.HEADER, "cookie", "Cookie", browsers.cookie().name() + '=' + cookie);
+        }
         Request request;
         try {
             Headers given = sessionToken.isEmpty()
@@ -215,6 +222,13 @@ abstract class AdminFixture {
                 .headers();
         FakeExchange exchange = new FakeExchange(method, target, headers, body.getBytes(StandardCharsets.UTF_8));
         service.handle(bodiesComeLate ? exchange.arriving() : exchange);
+        openApi().check(method, target, exchange.status(), exchange.text());
+        return exchange;
+    }
+
+    FakeExchange ofBrowser(String method, String target, String body, String... headers) {
+        FakeExchange exchange = new FakeExchange(method, target, Headers.of(headers), body.getBytes(StandardCharsets.UTF_8));
+        service.handle(exchange);
         openApi().check(method, target, exchange.status(), exchange.text());
         return exchange;
     }

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.Session;
+import io.coffer.gateway.access.auth.Secret;
+import io.coffer.gateway.access.browser.SignedIn;
 import io.coffer.gateway.access.identity.Sessions;
 import io.coffer.gateway.api.admin.route.Route;
 import io.coffer.gateway.api.s3.FakeExchange;
@@ -213,11 +216,15 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
     private static final List<String> HIDING = List.of("NoSuchAccount", "NoSuchEntity", "NoSuchAccessKey");
 
     /** @param key null for a request without a signature */
-    private record Who(String name, char letter, @Nullable Key key) {}
+    private record Who(String name, char letter, @Nullable Key key, String cookie) {
+        Who(String name, char letter, @Nullable Key key) {
+            this(name, letter, key, "");
+        }
+    }
 
     @Test
     void eachCallerMayDoWhatTheTableSaysAndNothingElse() throws Exception {
-        List<Who> callers = callers();
+        List<Who> callers = withBrowsers(callers());
         String target = key("'account':'lab','user':'ann'").id();
         group.given().bucket("lab-data", idOf("lab"));
         group.intercept(Interceptor.failing(new RefusedException(Refusal.NO_SPACE, "frozen"))
@@ -229,6 +236,9 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             String request =
                     row[1].replace("KEY", target).replace("TRUST", TRUST).replace("READ", READ);
             for (Who who : callers) {
+                if (row[0].equals("#") && !who.cookie().isEmpty()) {
+                    continue;
+                }
                 boolean may = row[0].indexOf(who.letter()) >= 0 || (who.letter() != '-' && row[0].contains("*"));
                 events.clear();
                 group.forgetCalls();
@@ -257,7 +267,26 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             return unsigned(parts[0], "/v1/" + parts[1]);
         }
         use(key);
+        cookie = who.cookie();
         return send(request);
+    }
+
+    /** A browser has exactly the rights of the key or user that has signed in. */
+    private List<Who> withBrowsers(List<Who> signers) throws RequestException {
+        List<Who> all = new ArrayList<>(signers);
+        for (Who who : signers) {
+            Key key = who.key();
+            if (key != null && who.letter() != '-' && key.token().isEmpty()) {
+                SignedIn session = browsers.withKey(key.id(), Secret.of(key.secret()));
+                all.add(new Who("browser of " + who.name(), who.letter(), key, session.token()));
+                Lineage of = session.session().lineage();
+                if (!of.entity().isEmpty() && session.identity().standing().isHolder()) {
+                    SignedIn login = browsers.begin(new Lineage(of.account(), of.entity(), of.epoch(), "", 0), Session.Terms.NONE);
+                    all.add(new Who("login of " + who.name(), who.letter(), key, login.token()));
+                }
+            }
+        }
+        return all;
     }
 
     /** What the table names in the account exists, so a caller who is told otherwise was refused. */

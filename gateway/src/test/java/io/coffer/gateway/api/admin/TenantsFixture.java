@@ -47,6 +47,7 @@ abstract class TenantsFixture extends AdminFixture {
         accessKey = key.id();
         secretKey = key.secret();
         sessionToken = key.token();
+        cookie = "";
     }
 
     /** @param members of the body of the request that makes it */

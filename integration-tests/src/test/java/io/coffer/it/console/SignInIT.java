@@ -1,0 +1,166 @@
+package io.coffer.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.RequestOptions;
+import io.coffer.common.suite.Suite;
+import io.coffer.it.OwnStore;
+import io.coffer.it.StoreProcess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.iam.IamClient;
+
+/** Signing in with keys and passwords, at a store whose sessions are short. */
+@OwnStore
+@Tag(Suite.CONSOLE)
+@Tag(Suite.CI)
+final class SignInIT {
+    @AutoClose
+    static final Chromium CHROMIUM = new Chromium();
+
+    @AutoClose
+    private static StoreProcess store;
+
+    @AutoClose
+    private static IamClient iam;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        store = StoreProcess.start(List.of(directory), Map.of("COFFER_ADMIN_CONSOLE_SESSION_LIFE", "15s"));
+        iam = IamClient.builder()
+                .endpointOverride(store.s3())
+                .region(Region.US_EAST_1)
+                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .credentialsProvider(() -> AwsBasicCredentials.create(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY))
+                .build();
+    }
+
+    @Test
+    void aNewcomerSignsInWithTheRootKeySetsAPasswordAndUsesIt() {
+        assertThat(store.output()).contains("console: " + store.admin() + "/");
+        try (Console console = CHROMIUM.open(store.admin()).go("/buckets")) {
+            console.field("Access key").fill(StoreProcess.ACCESS_KEY);
+            console.field("Secret key").fill("wrong");
+            console.button("Sign in").click();
+            assertThat(console.text("The access key or the secret key is wrong.")).isVisible();
+            console.assertAccessible();
+            console.field("Secret key").fill(StoreProcess.SECRET_KEY);
+            console.field("Secret key").press("Enter");
+
+            choose(console, "root", "Set a password");
+            typeNewPassword(console, "password of the root");
+            console.assertAccessible();
+            console.button("Save").click();
+            assertThat(console.text("The password was saved.")).isVisible();
+            String cookie = cookie(console);
+            assertThat(console.page().evaluate("document.cookie")).isEqualTo("");
+            choose(console, "root", "Sign out");
+            assertThat(console.button("Sign in")).isVisible();
+            assertThat(status(console, cookie)).isEqualTo(401);
+
+            signIn(console, "", "password of the root");
+            assertThat(console.link("Hardware")).isVisible();
+        }
+    }
+
+    @Test
+    void aFirstPasswordMustBeChanged() {
+        createUser("ann", true);
+        try (Console console = CHROMIUM.open(store.admin()).go("/buckets")) {
+            signIn(console, "ann", "first password");
+            typeNewPassword(console, "second password");
+            console.assertAccessible();
+            console.button("Sign in").click();
+            assertThat(console.button("Signed in as ann@root")).isVisible();
+            assertThat(iam.getLoginProfile(user -> user.userName("ann")).loginProfile().passwordResetRequired()).isFalse();
+        }
+    }
+
+    @Test
+    void anOpenPageRenewsItsSessionAndAWaitingChangeSurvivesTheExpiry() {
+        createUser("bob", false);
+        try (Console console = CHROMIUM.open(store.admin()).go("/buckets")) {
+            signIn(console, "bob", "first password");
+            choose(console, "bob@root", "Change password");
+            String first = cookie(console);
+            awaitExpiry(console, () -> first);
+            assertThat(status(console, cookie(console))).isEqualTo(200);
+
+            console.field("Current password").fill("first password");
+            typeNewPassword(console, "second password");
+            console.page().route("**/session/renew", Route::abort);
+            awaitExpiry(console, () -> cookie(console));
+            console.button("Save").click();
+            assertThat(console.text("Your session has ended")).isVisible();
+            console.page().unroute("**/session/renew");
+            console.assertAccessible();
+            assertThat(console.field("User")).hasValue("bob");
+            console.field("Password").fill("first password");
+            console.button("Sign in").click();
+            assertThat(console.text("The password was saved.")).isVisible();
+
+            iam.deleteLoginProfile(user -> user.userName("bob"));
+            assertThat(console.text("Your session has ended")).isVisible();
+            console.page().getByText("Key pair").click();
+            console.field("Access key").fill(StoreProcess.ACCESS_KEY);
+            console.field("Secret key").fill(StoreProcess.SECRET_KEY);
+            console.button("Sign in").click();
+            assertThat(console.button("Signed in as root")).isVisible();
+        }
+    }
+
+    private static void createUser(String name, boolean mustChange) {
+        iam.createUser(user -> user.userName(name));
+        iam.createLoginProfile(user -> user.userName(name).password("first password").passwordResetRequired(mustChange));
+    }
+
+    private static void signIn(Console console, String user, String password) {
+        console.page().getByRole(AriaRole.RADIOGROUP).getByText("Password").click();
+        console.field("Account").fill("root");
+        console.field("User").fill(user);
+        console.field("Password").fill(password);
+        console.button("Sign in").click();
+    }
+
+    private static void choose(Console console, String person, String item) {
+        console.button("Signed in as " + person).click();
+        console.find(AriaRole.MENUITEM, item).click();
+    }
+
+    private static void typeNewPassword(Console console, String password) {
+        console.field("New password").fill(password);
+        console.field("Repeat the new password").fill(password);
+    }
+
+    private static String cookie(Console console) {
+        var cookie = console.page().context().cookies().getFirst();
+        return cookie.name + '=' + cookie.value;
+    }
+
+    private static void awaitExpiry(Console console, Supplier<String> cookie) {
+        await().pollInSameThread()
+                .pollInterval(Duration.ofMillis(500))
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> status(console, cookie.get()) == 401);
+    }
+
+    private static int status(Console console, String cookie) {
+        RequestOptions options = RequestOptions.create().setHeader("X-Coffer-Session", "cookie").setHeader("Cookie", cookie);
+        return console.page().request().get(store.admin() + "/v1/whoami", options).status();
+    }
+}
