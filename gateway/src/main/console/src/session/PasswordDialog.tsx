@@ -29,7 +29,9 @@ export default function PasswordDialog({ onClose }: { onClose: () => void }) {
       submit={common.save}
       onSubmit={save}
       onClose={onClose}
-      command={user ? shell("coffer admin user password", user, "--change") : shell("coffer admin account password", account)}
+      command={
+        user ? shell("coffer admin user password", user, "--change") : shell("coffer admin account password", account)
+      }
     >
       <Text c="dimmed">{isFirst ? t.setPasswordText(account) : t.changePasswordText}</Text>
       {!isFirst && (

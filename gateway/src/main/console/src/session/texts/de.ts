@@ -14,7 +14,8 @@ export const de: typeof en = {
   accessKey: "Zugriffsschlüssel",
   secretKey: "Geheimer Schlüssel",
   whereIsKey: "Wo finde ich einen Schlüssel?",
-  whereIsKeyText: "Ein neuer Speicher zeigt seinen Root-Schlüssel beim ersten Start im Terminal und bewahrt ihn in der Datei keys/root seines ersten Verzeichnisses auf. Betreibt jemand anderes den Speicher, fragen Sie dort nach einem Schlüssel oder Passwort.",
+  whereIsKeyText:
+    "Ein neuer Speicher zeigt seinen Root-Schlüssel beim ersten Start im Terminal und bewahrt ihn in der Datei keys/root seines ersten Verzeichnisses auf. Betreibt jemand anderes den Speicher, fragen Sie dort nach einem Schlüssel oder Passwort.",
   mustChange: "Wählen Sie ein neues Passwort, um fortzufahren.",
   currentPassword: "Aktuelles Passwort",
   newPassword: "Neues Passwort",
@@ -22,8 +23,10 @@ export const de: typeof en = {
   passwordRule: "8 bis 128 Zeichen",
   passwordsDiffer: "Die beiden Passwörter stimmen nicht überein.",
   passwordSaved: "Das Passwort wurde gespeichert.",
-  setPasswordText: (account: string) => `Danach können Sie sich mit dem Konto „${account}“, leerem Benutzer und diesem Passwort anmelden.`,
-  changePasswordText: "Andere Sitzungen, die mit dem alten Passwort begonnen haben, enden. Ihre Schlüssel bleiben gültig.",
+  setPasswordText: (account: string) =>
+    `Danach können Sie sich mit dem Konto „${account}“, leerem Benutzer und diesem Passwort anmelden.`,
+  changePasswordText:
+    "Andere Sitzungen, die mit dem alten Passwort begonnen haben, enden. Ihre Schlüssel bleiben gültig.",
   ended: "Ihre Sitzung ist beendet",
   endedText: "Melden Sie sich wie zuvor an, dann laufen Uploads weiter und Ihre Eingaben bleiben erhalten.",
   signInAgain: "Erneut anmelden",

@@ -12,7 +12,8 @@ export const en = {
   accessKey: "Access key",
   secretKey: "Secret key",
   whereIsKey: "Where do I find a key?",
-  whereIsKeyText: "A new store prints its root key in the terminal at its first start, and keeps it in the file keys/root of its first directory. If somebody else runs this store, ask them for a key or a password.",
+  whereIsKeyText:
+    "A new store prints its root key in the terminal at its first start, and keeps it in the file keys/root of its first directory. If somebody else runs this store, ask them for a key or a password.",
   mustChange: "Choose a new password to continue.",
   currentPassword: "Current password",
   newPassword: "New password",
@@ -20,7 +21,8 @@ export const en = {
   passwordRule: "8 to 128 characters",
   passwordsDiffer: "The two passwords differ.",
   passwordSaved: "The password was saved.",
-  setPasswordText: (account: string) => `You can then sign in with the account “${account}”, an empty user and this password.`,
+  setPasswordText: (account: string) =>
+    `You can then sign in with the account “${account}”, an empty user and this password.`,
   changePasswordText: "Other sessions that began with the old password end. Your keys keep working.",
   ended: "Your session has ended",
   endedText: "Sign in as before, and your uploads and unsaved changes continue.",

@@ -14,7 +14,8 @@ export const ko: typeof en = {
   accessKey: "액세스 키",
   secretKey: "비밀 키",
   whereIsKey: "키는 어디에 있나요?",
-  whereIsKeyText: "새 스토리지는 처음 시작할 때 루트 키를 터미널에 출력하고 첫 번째 디렉터리의 keys/root 파일에 보관합니다. 다른 사람이 운영하는 스토리지라면 운영자에게 키나 비밀번호를 요청하세요.",
+  whereIsKeyText:
+    "새 스토리지는 처음 시작할 때 루트 키를 터미널에 출력하고 첫 번째 디렉터리의 keys/root 파일에 보관합니다. 다른 사람이 운영하는 스토리지라면 운영자에게 키나 비밀번호를 요청하세요.",
   mustChange: "계속하려면 새 비밀번호를 정하세요.",
   currentPassword: "현재 비밀번호",
   newPassword: "새 비밀번호",

@@ -65,7 +65,8 @@ final class AccessLayer {
         signers = new FlatRights(credentials, profiles);
         identities = Identities.of(metadata, credentials, parts.sealer(), profiles, clock, parts.secrets(), shares);
         federation = new Federation(parts.federation(), parts.outbound(), identities, audit, clock);
-        browsers = new BrowserSessions(settings.console(), metadata, signers, identities.passwords(), parts.sealer(), clock, parts.secrets());
+        browsers = new BrowserSessions(
+                settings.console(), metadata, signers, identities.passwords(), parts.sealer(), clock, parts.secrets());
         s3Address = new S3Address(settings.console(), settings.s3().baseDomains());
         accounts = new AccountKeys(metadata, parts.sealer(), parts.secrets());
     }

@@ -57,7 +57,8 @@ final class SignInIT {
             console.field("Access key").fill(StoreProcess.ACCESS_KEY);
             console.field("Secret key").fill("wrong");
             console.button("Sign in").click();
-            assertThat(console.text("The access key or the secret key is wrong.")).isVisible();
+            assertThat(console.text("The access key or the secret key is wrong."))
+                    .isVisible();
             console.assertAccessible();
             console.field("Secret key").fill(StoreProcess.SECRET_KEY);
             console.field("Secret key").press("Enter");
@@ -87,7 +88,10 @@ final class SignInIT {
             console.assertAccessible();
             console.button("Sign in").click();
             assertThat(console.button("Signed in as ann@root")).isVisible();
-            assertThat(iam.getLoginProfile(user -> user.userName("ann")).loginProfile().passwordResetRequired()).isFalse();
+            assertThat(iam.getLoginProfile(user -> user.userName("ann"))
+                            .loginProfile()
+                            .passwordResetRequired())
+                    .isFalse();
         }
     }
 
@@ -126,7 +130,8 @@ final class SignInIT {
 
     private static void createUser(String name, boolean mustChange) {
         iam.createUser(user -> user.userName(name));
-        iam.createLoginProfile(user -> user.userName(name).password("first password").passwordResetRequired(mustChange));
+        iam.createLoginProfile(
+                user -> user.userName(name).password("first password").passwordResetRequired(mustChange));
     }
 
     private static void signIn(Console console, String user, String password) {
@@ -160,7 +165,11 @@ final class SignInIT {
     }
 
     private static int status(Console console, String cookie) {
-        RequestOptions options = RequestOptions.create().setHeader("X-Coffer-Session", "cookie").setHeader("Cookie", cookie);
-        return console.page().request().get(store.admin() + "/v1/whoami", options).status();
+        RequestOptions options =
+                RequestOptions.create().setHeader("X-Coffer-Session", "cookie").setHeader("Cookie", cookie);
+        return console.page()
+                .request()
+                .get(store.admin() + "/v1/whoami", options)
+                .status();
     }
 }

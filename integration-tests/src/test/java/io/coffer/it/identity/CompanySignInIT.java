@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.RequestOptions;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
@@ -84,7 +83,8 @@ final class CompanySignInIT {
         String locations = Files.readString(Checkout.directory().resolve("docs/console/proxy.md"))
                 .replaceFirst("(?s).*?```nginx(.*?)```.*", "$1")
                 .replace("http://127.0.0.1:9001", store.admin().toString());
-        Path nginx = Files.writeString(temp.resolve("nginx.conf"), """
+        Path nginx =
+                Files.writeString(temp.resolve("nginx.conf"), """
                 daemon off; master_process off; pid %1$s/pid; events {}
                 http {
                   access_log off;
@@ -117,7 +117,8 @@ final class CompanySignInIT {
             console.field("Password").fill("pässword 1+");
             console.button("Sign in").click();
             assertThat(console.button("Signed in as ann@root")).isVisible();
-            assertThat(call(console, "GET", "v1/session", "").text()).contains("user/federated/ann", "https://s3.example.com");
+            assertThat(call(console, "GET", "v1/session", "").text())
+                    .contains("user/federated/ann", "https://s3.example.com");
         }
     }
 
@@ -126,14 +127,18 @@ final class CompanySignInIT {
         try (Console console = open()) {
             console.go("/keys").button("Continue with Example").click();
             assertThat(console.text("IDPCommunicationError")).isVisible();
-            try (Glewlwyd provider = new Glewlwyd(temp.resolve("glewlwyd"), providerPort, certificate, authority.context(null))) {
+            try (Glewlwyd provider =
+                    new Glewlwyd(temp.resolve("glewlwyd"), providerPort, certificate, authority.context(null))) {
                 provider.serve();
                 provider.addWebClient("console", "client-secret", address);
                 provider.addPerson("cid", "Cid");
                 Page page = console.page();
                 provider.logIn(page.context(), "cid", "console");
                 String again = "{\"provider\":\"company\",\"redirectUri\":\"" + address + "\"}";
-                await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(() -> call(console, "POST", "v1/session/openid", again).ok());
+                await().pollInSameThread()
+                        .atMost(Duration.ofMinutes(1))
+                        .until(() -> call(console, "POST", "v1/session/openid", again)
+                                .ok());
 
                 console.button("Continue with Example").click();
                 assertThat(console.button("Signed in as cid@example.org@root")).isVisible();
@@ -153,7 +158,9 @@ final class CompanySignInIT {
     @Test
     void theProxyHidesTheMetricsAndItsSchemeCounts() {
         try (Console console = open().signIn(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY)) {
-            assertThat(console.page().context().cookies()).singleElement().matches(cookie -> cookie.secure && cookie.name.startsWith("__Host-"));
+            assertThat(console.page().context().cookies())
+                    .singleElement()
+                    .matches(cookie -> cookie.secure && cookie.name.startsWith("__Host-"));
             for (String path : List.of("metrics", "%6detrics", "/metrics?x")) {
                 assertThat(call(console, "GET", path, "").status()).as(path).isEqualTo(404);
             }
@@ -161,8 +168,11 @@ final class CompanySignInIT {
             String onlyHttps = """
                     {"Statement": {"Effect": "Deny", "Principal": "*", "Action": "s3:PutObject", "Resource": "arn:aws:s3:::guarded/*",
                      "Condition": {"Bool": {"aws:SecureTransport": "false"}}}}""";
-            assertThat(call(console, "PUT", "s3/guarded?policy", onlyHttps).ok()).isTrue();
-            assertThat(call(console, "PUT", "s3/guarded?x-coffer-key=a%2F..%2F%2Fb", "x".repeat(2 << 20)).status()).isEqualTo(200);
+            assertThat(call(console, "PUT", "s3/guarded?policy", onlyHttps).ok())
+                    .isTrue();
+            assertThat(call(console, "PUT", "s3/guarded?x-coffer-key=a%2F..%2F%2Fb", "x".repeat(2 << 20))
+                            .status())
+                    .isEqualTo(200);
             assertThat(call(console, "GET", "s3/guarded", "").text()).contains("<Key>a/..//b</Key>");
         }
     }

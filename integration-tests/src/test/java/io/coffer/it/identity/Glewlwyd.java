@@ -92,10 +92,16 @@ final class Glewlwyd implements AutoCloseable {
 
     /** Does for a browser what the provider's login page would, which this installation lacks: it logs in, consents and continues. */
     void logIn(BrowserContext browser, String login, String client) {
-        browser.request().post(api + "/auth/", RequestOptions.create().setData(Map.of("username", login, "password", login + "-password")));
-        browser.request().put(api + "/auth/grant/" + client, RequestOptions.create().setData(Map.of("scope", "openid")));
-        browser.route(url -> url.startsWith(api + "/oidc/auth?"),
-                route -> route.resume(new Route.ResumeOptions().setUrl(route.request().url() + "&g_continue")));
+        browser.request()
+                .post(
+                        api + "/auth/",
+                        RequestOptions.create().setData(Map.of("username", login, "password", login + "-password")));
+        browser.request()
+                .put(api + "/auth/grant/" + client, RequestOptions.create().setData(Map.of("scope", "openid")));
+        browser.route(
+                url -> url.startsWith(api + "/oidc/auth?"),
+                route -> route.resume(
+                        new Route.ResumeOptions().setUrl(route.request().url() + "&g_continue")));
     }
 
     /** Signs with a new key from now on, and publishes no other. */

@@ -86,7 +86,8 @@ final class AccountCommand extends Noun {
 
     @Command(
             name = "password",
-            description = "Set the password with which an account's root signs in to the console. It is read from the terminal or from standard input.",
+            description =
+                    "Set the password with which an account's root signs in to the console. It is read from the terminal or from standard input.",
             mixinStandardHelpOptions = true)
     int password(
             @Parameters(paramLabel = "ID", description = "The account's id or name.") String account,

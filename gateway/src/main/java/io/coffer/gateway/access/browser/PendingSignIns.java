@@ -39,7 +39,11 @@ public final class PendingSignIns {
                 request.nonce(),
                 request.verifier());
         ByteBuffer sealed = sealer.seal(PURPOSE, text.getBytes(StandardCharsets.UTF_8));
-        return cookie.set(StandardCharsets.US_ASCII.decode(Base64.getUrlEncoder().withoutPadding().encode(sealed)).toString(), secure);
+        return cookie.set(
+                StandardCharsets.US_ASCII
+                        .decode(Base64.getUrlEncoder().withoutPadding().encode(sealed))
+                        .toString(),
+                secure);
     }
 
     /** Returns the value of {@code Set-Cookie}. */
@@ -60,7 +64,8 @@ public final class PendingSignIns {
 
     private Optional<CodeRequest> open(String value) {
         try {
-            byte[] text = sealer.open(PURPOSE, ByteBuffer.wrap(Base64.getUrlDecoder().decode(value)));
+            byte[] text =
+                    sealer.open(PURPOSE, ByteBuffer.wrap(Base64.getUrlDecoder().decode(value)));
             String[] words = new String(text, StandardCharsets.UTF_8).split(" ", -1);
             return clock.millis() < Long.parseLong(words[0])
                     ? Optional.of(new CodeRequest(words[1], words[2], words[3], words[4], words[5]))

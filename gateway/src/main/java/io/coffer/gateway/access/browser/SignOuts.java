@@ -43,7 +43,8 @@ final class SignOuts {
 
     /** A sign-out at another gateway is noticed within a second. */
     boolean contains(Session session) throws RequestException {
-        Map<String, Long> ended = recent.get(session.account(), () -> of(session.account()).read().value());
+        Map<String, Long> ended =
+                recent.get(session.account(), () -> of(session.account()).read().value());
         return ended.containsKey(session.accessKey()) || session.expiresMillis() < ended.getOrDefault(ALL, 0L);
     }
 
@@ -88,7 +89,9 @@ final class SignOuts {
 
     static ByteBuffer encode(Map<String, Long> ended) {
         StringBuilder text = new StringBuilder();
-        new TreeMap<>(ended).forEach((id, until) -> text.append(id).append(' ').append(until).append('\n'));
+        new TreeMap<>(ended)
+                .forEach(
+                        (id, until) -> text.append(id).append(' ').append(until).append('\n'));
         return StandardCharsets.UTF_8.encode(text.toString());
     }
 }

@@ -63,12 +63,15 @@ record CodeFlow(ConfiguredProvider provider, Sources sources) {
                 "client_id", client().clientId(),
                 "code_verifier", request.verifier());
         try {
-            WebAnswer answer = provider.tokens().web().post(endpoint("token_endpoint"), headers(), body.getBytes(StandardCharsets.US_ASCII));
+            WebAnswer answer = provider.tokens()
+                    .web()
+                    .post(endpoint("token_endpoint"), headers(), body.getBytes(StandardCharsets.US_ASCII));
             Map<String, Object> document = members(answer);
             if (answer.status() == 200 && document.get("id_token") instanceof String token) {
                 return token;
             }
-            throw refused("the provider gave no ID token for the code: status " + answer.status() + ", error " + document.get("error"));
+            throw refused("the provider gave no ID token for the code: status " + answer.status() + ", error "
+                    + document.get("error"));
         } catch (IOException e) {
             throw unreachable(e);
         }
@@ -83,12 +86,15 @@ record CodeFlow(ConfiguredProvider provider, Sources sources) {
     }
 
     private Map<String, String> headers() throws IOException {
-        Map<String, String> headers =
-                new HashMap<>(Map.of("Content-Type", "application/x-www-form-urlencoded", "Accept", "application/json"));
+        Map<String, String> headers = new HashMap<>(
+                Map.of("Content-Type", "application/x-www-form-urlencoded", "Accept", "application/json"));
         String file = client().clientSecretFile();
         if (!file.isEmpty()) {
-            String pair = UriEncoding.component(client().clientId()) + ':' + UriEncoding.component(sources.secretIn(file));
-            headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.US_ASCII)));
+            String pair =
+                    UriEncoding.component(client().clientId()) + ':' + UriEncoding.component(sources.secretIn(file));
+            headers.put(
+                    "Authorization",
+                    "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.US_ASCII)));
         }
         return headers;
     }
@@ -98,7 +104,9 @@ record CodeFlow(ConfiguredProvider provider, Sources sources) {
     }
 
     private URI endpoint(String name) throws IOException {
-        return provider.tokens().keysOf(IdTokens.issuer(provider.settings().issuer())).endpoint(name);
+        return provider.tokens()
+                .keysOf(IdTokens.issuer(provider.settings().issuer()))
+                .endpoint(name);
     }
 
     private static String form(String... namesAndValues) {
@@ -114,7 +122,9 @@ record CodeFlow(ConfiguredProvider provider, Sources sources) {
     }
 
     private static RequestException refused(String why) {
-        return new RequestException(RequestError.ACCESS_DENIED, "The provider has not confirmed this sign-in. The audit log says why.")
+        return new RequestException(
+                        RequestError.ACCESS_DENIED,
+                        "The provider has not confirmed this sign-in. The audit log says why.")
                 .because(why);
     }
 }

@@ -89,7 +89,9 @@ public final class Federation {
 
     /** The providers at which browsers can sign in. */
     public List<ProviderSettings> providersOfConsole() {
-        return settings.openid().stream().filter(one -> !one.console().clientId().isEmpty()).toList();
+        return settings.openid().stream()
+                .filter(one -> !one.console().clientId().isEmpty())
+                .toList();
     }
 
     /** The provider's page at which a browser signs in. With {@code fresh}, the provider asks again even if it remembers the person. */
@@ -109,10 +111,12 @@ public final class Federation {
 
     private CodeFlow flow(CodeRequest request) throws RequestException {
         return providers.stream()
-                .filter(one -> one.settings().name().equals(request.provider()) && providersOfConsole().contains(one.settings()))
+                .filter(one -> one.settings().name().equals(request.provider())
+                        && providersOfConsole().contains(one.settings()))
                 .findFirst()
                 .map(one -> new CodeFlow(one, sources))
-                .orElseThrow(() -> new RequestException(RequestError.INVALID_ARGUMENT, "No provider of this name is configured for the console."));
+                .orElseThrow(() -> new RequestException(
+                        RequestError.INVALID_ARGUMENT, "No provider of this name is configured for the console."));
     }
 
     /** Logs the holder of a client certificate in. */

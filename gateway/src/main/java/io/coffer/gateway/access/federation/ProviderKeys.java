@@ -125,7 +125,8 @@ final class ProviderKeys {
     private Fetched fetch() throws IOException {
         try {
             Map<String, Object> discovery = document(new URI(issuer + "/.well-known/openid-configuration"));
-            if (!(discovery.get("issuer") instanceof String named) || !IdTokens.issuer(named).equals(issuer)) {
+            if (!(discovery.get("issuer") instanceof String named)
+                    || !IdTokens.issuer(named).equals(issuer)) {
                 throw new IOException("the discovery document is that of another issuer");
             }
             JWKSet keys = JWKSet.parse(document(address(discovery, "jwks_uri"))).toPublicJWKSet();

@@ -71,7 +71,8 @@ public record ProviderSettings(
         if (clientIds.isEmpty() || account.isEmpty() || nameClaim.isEmpty()) {
             throw new IllegalArgumentException("the provider " + name + " needs client-ids, account and name-claim");
         }
-        if (!console.equals(new Console()) && !(clientIds.contains(console.clientId()) && console.scopes().contains("openid"))) {
+        if (!console.equals(new Console())
+                && !(clientIds.contains(console.clientId()) && console.scopes().contains("openid"))) {
             throw new IllegalArgumentException(
                     "the console of the provider " + name + " needs a client-id from client-ids, and the scope openid");
         }

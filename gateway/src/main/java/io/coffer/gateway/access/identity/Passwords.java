@@ -36,7 +36,13 @@ public final class Passwords {
     private final SecureRandom random;
     private final Turns hashing;
 
-    Passwords(Entities entities, RootPasswords roots, IdentityAccess access, Turns hashing, InstantSource clock, SecureRandom random) {
+    Passwords(
+            Entities entities,
+            RootPasswords roots,
+            IdentityAccess access,
+            Turns hashing,
+            InstantSource clock,
+            SecureRandom random) {
         this.hashing = hashing;
         this.entities = entities;
         this.roots = roots;
@@ -107,7 +113,8 @@ public final class Passwords {
 
     /** Whether the root's password is still the one with which a session began. A change elsewhere is noticed within a second. */
     public boolean isCurrent(Lineage ofRoot) throws RequestException {
-        Predicate<Password> same = password -> Lineage.of(ofRoot.account(), password).equals(ofRoot);
+        Predicate<Password> same =
+                password -> Lineage.of(ofRoot.account(), password).equals(ofRoot);
         return roots.recent(ofRoot.account()).filter(same).isPresent()
                 || roots.find(ofRoot.account()).filter(same).isPresent();
     }
@@ -141,8 +148,9 @@ public final class Passwords {
         if (claimed == null) {
             throw refuse(sender, password, "there is no such account");
         }
-        Keeper<Password> keeper = step -> roots.change(claimed.id(), stored -> Optional.of(step.apply(require(stored.orElse(null)))))
-                .orElseThrow();
+        Keeper<Password> keeper =
+                step -> roots.change(claimed.id(), stored -> Optional.of(step.apply(require(stored.orElse(null)))))
+                        .orElseThrow();
         return verify(sender, roots.find(claimed.id()).orElse(null), password, keeper, stored -> stored);
     }
 
@@ -156,7 +164,11 @@ public final class Passwords {
     }
 
     private <T> T verify(
-            Party sender, @Nullable Password known, String password, Keeper<T> keeper, Function<T, @Nullable Password> in)
+            Party sender,
+            @Nullable Password known,
+            String password,
+            Keeper<T> keeper,
+            Function<T, @Nullable Password> in)
             throws RequestException {
         if (known == null || isPaused(known)) {
             throw refuse(sender, password, known == null ? NO_PASSWORD : paused(known));

@@ -34,7 +34,8 @@ final class RootPasswords {
         return recent.get(account, () -> of(account).read().value());
     }
 
-    Optional<Password> change(AccountId account, NamedValue.Change<Optional<Password>, RequestException, RequestException> change)
+    Optional<Password> change(
+            AccountId account, NamedValue.Change<Optional<Password>, RequestException, RequestException> change)
             throws RequestException {
         if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
             throw new RequestException(RequestError.UPGRADE_UNFINISHED);

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 final class PendingSignInsTest {
     private final SecureRandom random = new SecureRandom();
     private Instant now = Instant.EPOCH;
-    private final PendingSignIns pending = new PendingSignIns(ClusterKey.make(random).sealer(random), () -> now);
+    private final PendingSignIns pending =
+            new PendingSignIns(ClusterKey.make(random).sealer(random), () -> now);
 
     @Test
     void onlyTheBrowserThatBeganASignInCanFinishItInTime() throws RequestException {
@@ -26,7 +27,8 @@ final class PendingSignInsTest {
 
         assertThat(pending.require(sent, true, request.state())).isEqualTo(request);
         assertThatThrownBy(() -> pending.require(sent, true, "other")).isInstanceOf(RequestException.class);
-        assertThatThrownBy(() -> pending.require(setByPlainHttp, true, request.state())).isInstanceOf(RequestException.class);
+        assertThatThrownBy(() -> pending.require(setByPlainHttp, true, request.state()))
+                .isInstanceOf(RequestException.class);
         now = now.plusSeconds(15 * 60);
         assertThatThrownBy(() -> pending.require(sent, true, request.state())).isInstanceOf(RequestException.class);
     }

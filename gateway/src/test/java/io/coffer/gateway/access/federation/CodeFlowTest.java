@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 
 final class CodeFlowTest {
     /** The verifier and its challenge are the example of RFC 7636. */
-    private static final CodeRequest REQUEST =
-            new CodeRequest("company", "https://host/x/", "state", "nonce", "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk");
+    private static final CodeRequest REQUEST = new CodeRequest(
+            "company", "https://host/x/", "state", "nonce", "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk");
 
     private final InstantSource clock = InstantSource.fixed(Instant.parse("2027-01-01T00:00:00Z"));
 
@@ -24,7 +24,16 @@ final class CodeFlowTest {
 
     private final CodeFlow flow = new CodeFlow(
             new ConfiguredProvider(
-                    new ProviderSettings("company", provider.issuer(), List.of("coffer", "jobs"), "", "staff", "sub", "", "", List.of(),
+                    new ProviderSettings(
+                            "company",
+                            provider.issuer(),
+                            List.of("coffer", "jobs"),
+                            "",
+                            "staff",
+                            "sub",
+                            "",
+                            "",
+                            List.of(),
                             new ProviderSettings.Console("coffer", "", List.of("openid"), "")),
                     new IdTokens(Outbound.DEFAULT.configured(), Trust.SYSTEM, clock)),
             Sources.NONE);
@@ -33,7 +42,11 @@ final class CodeFlowTest {
     void theBrowserGetsTheChallengeAndOnlyTheProviderGetsTheVerifier() throws RequestException {
         assertThat(flow.address(REQUEST, true))
                 .startsWith(provider.issuer() + "/auth?p=1&response_type=code&")
-                .contains("code_challenge=E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM", "state=state", "nonce=nonce", "prompt=login")
+                .contains(
+                        "code_challenge=E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM",
+                        "state=state",
+                        "nonce=nonce",
+                        "prompt=login")
                 .doesNotContain(REQUEST.verifier());
         provider.redeemCodesFor(provider.claims("ann").claim("nonce", "nonce"));
         assertThat(flow.redeem(REQUEST, "a&b", provider.issuer()).name()).isEqualTo("ann");
@@ -53,7 +66,8 @@ final class CodeFlowTest {
 
     @Test
     void theCodeOfAnotherProviderIsNotPassedOn() {
-        assertThatThrownBy(() -> flow.redeem(REQUEST, "code", "https://other.test")).isInstanceOf(RequestException.class);
+        assertThatThrownBy(() -> flow.redeem(REQUEST, "code", "https://other.test"))
+                .isInstanceOf(RequestException.class);
         assertThat(provider.requests()).isZero();
     }
 }

@@ -103,8 +103,8 @@ abstract class AdminFixture {
             new Profiles(metadata, new BucketDocuments(metadata, new BucketCache(metadata, clock)), Layer.EMPTY, clock);
     final Identities identities =
             Identities.of(metadata, credentials, sealer, profiles, clock, new SecureRandom(), Shares.standard());
-    final BrowserSessions browsers =
-            new BrowserSessions(new ConsoleSettings(), metadata, credentials, identities.passwords(), sealer, clock, new SecureRandom());
+    final BrowserSessions browsers = new BrowserSessions(
+            new ConsoleSettings(), metadata, credentials, identities.passwords(), sealer, clock, new SecureRandom());
     final List<AuditEvent> events = new ArrayList<>();
     final Domains domains =
             new Domains(metadata, sealer.sealer(), new Hosts(profiles, List.of("s3.example.com")), clock);
@@ -206,7 +206,14 @@ abstract class AdminFixture {
 
     FakeExchange run(String method, String target, String body, String signingService) {
         if (!cookie.isEmpty()) {
-            return ofBrowser(method, target, body, BrowserSessions.HEADER, "cookie", "Cookie", browsers.cookie().name() + '=' + cookie);
+            return ofBrowser(
+                    method,
+                    target,
+                    body,
+                    BrowserSessions.HEADER,
+                    "cookie",
+                    "Cookie",
+                    browsers.cookie().name() + '=' + cookie);
         }
         Request request;
         try {
@@ -227,7 +234,8 @@ abstract class AdminFixture {
     }
 
     FakeExchange ofBrowser(String method, String target, String body, String... headers) {
-        FakeExchange exchange = new FakeExchange(method, target, Headers.of(headers), body.getBytes(StandardCharsets.UTF_8));
+        FakeExchange exchange =
+                new FakeExchange(method, target, Headers.of(headers), body.getBytes(StandardCharsets.UTF_8));
         service.handle(exchange);
         openApi().check(method, target, exchange.status(), exchange.text());
         return exchange;

@@ -281,7 +281,8 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
                 all.add(new Who("browser of " + who.name(), who.letter(), key, session.token()));
                 Lineage of = session.session().lineage();
                 if (!of.entity().isEmpty() && session.identity().standing().isHolder()) {
-                    SignedIn login = browsers.begin(new Lineage(of.account(), of.entity(), of.epoch(), "", 0), Session.Terms.NONE);
+                    SignedIn login = browsers.begin(
+                            new Lineage(of.account(), of.entity(), of.epoch(), "", 0), Session.Terms.NONE);
                     all.add(new Who("login of " + who.name(), who.letter(), key, login.token()));
                 }
             }

@@ -49,7 +49,8 @@ final class AdminSessionsTest extends TenantsFixture {
     void aSignInSetsAGuardedCookieAndIsAuditedWithoutSecrets() {
         events.clear();
         FakeExchange answer = attempt(ANN);
-        assertThat(answer.headers().first("Set-Cookie")).matches("coffer-session-\\w{8}=[\\w-]+; Path=/; HttpOnly; SameSite=Strict");
+        assertThat(answer.headers().first("Set-Cookie"))
+                .matches("coffer-session-\\w{8}=[\\w-]+; Path=/; HttpOnly; SameSite=Strict");
         assertThat(answer.text()).doesNotContain(cookieOf(answer));
         refused(attempt(ANN.replace("first", "wrong")), 403, "AccessDenied");
         refused(attempt("'accessKey':'" + ROOT_SECRET + "','secretKey':'ROOT'"), 403, "AccessDenied");
@@ -57,15 +58,21 @@ final class AdminSessionsTest extends TenantsFixture {
         call("DELETE session");
 
         assertThat(events)
-                .extracting(event -> event.operation() + " " + event.series() + " " + event.who().account() + event.who().claimed())
-                .containsExactly("SignIn SESSIONS lab", "SignIn STRANGERS ann@lab", "SignIn STRANGERS ", "SignOut SESSIONS lab");
+                .extracting(event -> event.operation() + " " + event.series() + " "
+                        + event.who().account() + event.who().claimed())
+                .containsExactly(
+                        "SignIn SESSIONS lab", "SignIn STRANGERS ann@lab", "SignIn STRANGERS ", "SignOut SESSIONS lab");
         assertThat(events.toString()).doesNotContain("-password", ROOT_SECRET, cookie);
     }
 
     @Test
     void allWrongNamesAndPasswordsGetOneAnswer() {
-        assertThat(Stream.of(ANN.replace("ann", "bob"), ANN.replace("lab", "none"), ANN.replace("first", "wrong"),
-                                LAB.replace("lab", "shop"), LAB.replace("root-", "first-"))
+        assertThat(Stream.of(
+                                ANN.replace("ann", "bob"),
+                                ANN.replace("lab", "none"),
+                                ANN.replace("first", "wrong"),
+                                LAB.replace("lab", "shop"),
+                                LAB.replace("root-", "first-"))
                         .map(body -> attempt(body).text().replaceFirst("requestId.*", "")))
                 .allMatch(text -> text.contains("The name or the password is wrong"));
         refused(attempt(ANN + ",'accessKey':'ROOT'"), 400, "InvalidArgument");
@@ -97,14 +104,22 @@ final class AdminSessionsTest extends TenantsFixture {
 
         refused(ofBrowser("GET", "/v1/whoami", "", HEADER, "cookie", "Cookie", both), 401, "NotSignedIn");
         refused(ofBrowser("GET", "/v1/whoami", "", HEADER, holder, "Cookie", tossed), 401, "NotSignedIn");
-        assertThat(ofBrowser("GET", "/v1/whoami", "", HEADER, holder, "Cookie", both).text()).contains("user/ann");
-        assertThat(ofBrowser("GET", "/v1/whoami", "", HEADER, "cookie", "Cookie", name + "junk; " + name + cookie).text()).contains("user/ann");
+        assertThat(ofBrowser("GET", "/v1/whoami", "", HEADER, holder, "Cookie", both)
+                        .text())
+                .contains("user/ann");
+        assertThat(ofBrowser("GET", "/v1/whoami", "", HEADER, "cookie", "Cookie", name + "junk; " + name + cookie)
+                        .text())
+                .contains("user/ann");
     }
 
     @Test
     void tokensWorkOnlyForTheirPurpose() throws RequestException {
         for (SessionTokens.Use use : List.of(SessionTokens.Use.SIGNED, SessionTokens.Use.BEARER)) {
-            assertThat(works(identities.sessions().ofLogin(annsUser(), Session.Terms.NONE, Duration.ofHours(1), use).token())).isFalse();
+            assertThat(works(identities
+                            .sessions()
+                            .ofLogin(annsUser(), Session.Terms.NONE, Duration.ofHours(1), use)
+                            .token()))
+                    .isFalse();
             assertThat(credentials.findSession(signIn(ANN), use)).isEmpty();
         }
     }
@@ -126,7 +141,13 @@ final class AdminSessionsTest extends TenantsFixture {
     @Test
     void aSignOutEndsAllTokensOfOneSessionAtEveryGateway() throws RequestException {
         BrowserSessions elsewhere = new BrowserSessions(
-                new ConsoleSettings(), metadata, credentials, identities.passwords(), sealer, clock, new SecureRandom());
+                new ConsoleSettings(),
+                metadata,
+                credentials,
+                identities.passwords(),
+                sealer,
+                clock,
+                new SecureRandom());
         String other = signIn(ANN);
         String first = signIn(ANN);
         Headers request = Headers.of("Cookie", browsers.cookie().name() + '=' + first);
@@ -190,15 +211,21 @@ final class AdminSessionsTest extends TenantsFixture {
     void theOfferedRoutesFollowRolesPoliciesAndDenials() {
         Key watcher = user("root", "watcher", "read-only");
         grant("root", "watcher", "{'Effect':'Deny','Action':['admin:ListTenants','iam:ListRoles'],'Resource':'*'}");
-        grant("lab", "ann", "{'Effect':'Allow','Action':'iam:ListUsers','Resource':'arn:aws:iam::*:user/*'},"
-                + "{'Effect':'Deny','Action':'iam:DeleteAccessKey','Resource':'*'}");
+        grant(
+                "lab",
+                "ann",
+                "{'Effect':'Allow','Action':'iam:ListUsers','Resource':'arn:aws:iam::*:user/*'},"
+                        + "{'Effect':'Deny','Action':'iam:DeleteAccessKey','Resource':'*'}");
         Key limited = key("'account':'root','policy':" + READ);
 
         cookie = signIn(ANN);
-        assertThat(routes()).contains("ListUsers", "CreateAccessKey", "Explain", "CreateDeliveryLink")
+        assertThat(routes())
+                .contains("ListUsers", "CreateAccessKey", "Explain", "CreateDeliveryLink")
                 .doesNotContain("ListGroups", "DeleteAccessKey", "ListAccounts");
         cookie = signIn(pair(watcher));
-        assertThat(routes()).contains("ListAccounts", "ListUsers").doesNotContain("ListTenants", "ListRoles", "CreateUser");
+        assertThat(routes())
+                .contains("ListAccounts", "ListUsers")
+                .doesNotContain("ListTenants", "ListRoles", "CreateUser");
         cookie = signIn(pair(limited));
         assertThat(routes()).doesNotContain("CreateAccessKey", "ListAccounts");
         refused(send("PUT password {'oldPassword':'root-password','password':'another-one'}"), 403, "AccessDenied");
@@ -251,7 +278,11 @@ final class AdminSessionsTest extends TenantsFixture {
     }
 
     private List<String> routes() {
-        return call("GET session").get("routes").valueStream().map(JsonNode::asString).toList();
+        return call("GET session")
+                .get("routes")
+                .valueStream()
+                .map(JsonNode::asString)
+                .toList();
     }
 
     private static String pair(Key key) {
@@ -276,7 +307,15 @@ final class AdminSessionsTest extends TenantsFixture {
     }
 
     private boolean works(String token) {
-        int status = ofBrowser("GET", "/v1/whoami", "", HEADER, "cookie", "Cookie", browsers.cookie().name() + '=' + token).status();
+        int status = ofBrowser(
+                        "GET",
+                        "/v1/whoami",
+                        "",
+                        HEADER,
+                        "cookie",
+                        "Cookie",
+                        browsers.cookie().name() + '=' + token)
+                .status();
         assertThat(status).isIn(200, 401);
         return status == 200;
     }

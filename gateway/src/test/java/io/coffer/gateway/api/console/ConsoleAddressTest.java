@@ -40,14 +40,19 @@ final class ConsoleAddressTest {
     void everyKeyCanBeWrittenReadAndDeleted(String key) {
         String target = "/s3/photos?x-coffer-key=" + UriEncoding.component(key);
         assertThat(ofPage("PUT", target, "text").status()).isEqualTo(200);
-        assertThat(lab.ok("GET", "/photos/" + UriEncoding.component(key), "").text()).isEqualTo("text");
+        assertThat(lab.ok("GET", "/photos/" + UriEncoding.component(key), "").text())
+                .isEqualTo("text");
         assertThat(ofPage("GET", target, "").text()).isEqualTo("text");
         assertThat(ofPage("DELETE", target, "").status()).isEqualTo(204);
-        assertThat(ofPage("GET", "/s3/photos", "").text()).contains("ListBucketResult").doesNotContain("<Key>");
+        assertThat(ofPage("GET", "/s3/photos", "").text())
+                .contains("ListBucketResult")
+                .doesNotContain("<Key>");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"photos?x-coffer-key=", "photos?x-coffer-key", "photos?x-coffer-key=a&x-coffer-key=b", "photos/"})
+    @ValueSource(
+            strings = {"photos?x-coffer-key=", "photos?x-coffer-key", "photos?x-coffer-key=a&x-coffer-key=b", "photos/"
+            })
     void anUnclearKeyDeletesNothing(String target) {
         assertThat(ofPage("DELETE", "/s3/" + target, "").status()).isEqualTo(400);
         lab.ok("HEAD", "/photos", "");
@@ -56,20 +61,39 @@ final class ConsoleAddressTest {
     @Test
     void aStoredPageCannotRunAndNoOtherOriginCanReadIt() {
         lab.ok("PUT", "/photos/page", "<script>", "Content-Type", "text/html", "Cache-Control", "max-age=60");
-        lab.ok("PUT", "/photos?cors", "<CORSConfiguration><CORSRule><AllowedOrigin>*</AllowedOrigin>"
-                + "<AllowedMethod>GET</AllowedMethod><AllowedHeader>*</AllowedHeader></CORSRule></CORSConfiguration>");
+        lab.ok(
+                "PUT",
+                "/photos?cors",
+                "<CORSConfiguration><CORSRule><AllowedOrigin>*</AllowedOrigin>"
+                        + "<AllowedMethod>GET</AllowedMethod><AllowedHeader>*</AllowedHeader></CORSRule></CORSConfiguration>");
         String page = "/s3/photos?x-coffer-key=page";
 
-        Headers shown = send("GET", page, "", "Cookie", cookie, BrowserSessions.HEADER, "cookie", "Origin", "http://other.test").headers();
+        Headers shown = send(
+                        "GET",
+                        page,
+                        "",
+                        "Cookie",
+                        cookie,
+                        BrowserSessions.HEADER,
+                        "cookie",
+                        "Origin",
+                        "http://other.test")
+                .headers();
         assertThat(shown.first("Content-Security-Policy")).startsWith("sandbox");
         assertThat(shown.all("Cache-Control")).containsExactly("no-store");
         assertThat(shown.first("X-Coffer-Stored-Cache-Control")).isEqualTo("max-age=60");
         assertThat(shown.contains("Access-Control-Allow-Origin")).isFalse();
-        assertThat(send("OPTIONS", page, "", "Origin", "http://other.test", "Access-Control-Request-Method", "GET").headers()).noneMatch(line -> line.lowerCaseName().startsWith("access-control"));
+        assertThat(send("OPTIONS", page, "", "Origin", "http://other.test", "Access-Control-Request-Method", "GET")
+                        .headers())
+                .noneMatch(line -> line.lowerCaseName().startsWith("access-control"));
         assertThat(send("GET", page, "", "Cookie", cookie).status()).isEqualTo(403);
-        assertThat(send("GET", "/v1/buckets/photos/object?key=page", "", "Cookie", cookie).headers().first("Cross-Origin-Resource-Policy"))
+        assertThat(send("GET", "/v1/buckets/photos/object?key=page", "", "Cookie", cookie)
+                        .headers()
+                        .first("Cross-Origin-Resource-Policy"))
                 .isEqualTo("same-origin");
-        assertThat(store.visit("localhost", "GET", "/photos/page", "Cookie", cookie, BrowserSessions.HEADER, "cookie").status()).isEqualTo(403);
+        assertThat(store.visit("localhost", "GET", "/photos/page", "Cookie", cookie, BrowserSessions.HEADER, "cookie")
+                        .status())
+                .isEqualTo(403);
     }
 
     @Test
@@ -84,7 +108,8 @@ final class ConsoleAddressTest {
     @Test
     void twoStoresUseDifferentCookies() throws RequestException {
         try (MemoryGateways other = new MemoryGateways()) {
-            assertThat(cookieAt(other, other.newAccount("lab"), "").split("=", 2)[0]).isNotEqualTo(cookie.split("=", 2)[0]);
+            assertThat(cookieAt(other, other.newAccount("lab"), "").split("=", 2)[0])
+                    .isNotEqualTo(cookie.split("=", 2)[0]);
         }
     }
 
@@ -94,13 +119,17 @@ final class ConsoleAddressTest {
         FakeExchange page = file("/?code=c", "Accept", "text/html,*/*");
         assertThat(page.text()).contains("<title>");
         assertThat(page.headers().first("Cache-Control")).isEqualTo("no-cache");
-        assertThat(page.headers().first("Content-Security-Policy")).contains("script-src 'self';", "frame-ancestors 'none'");
+        assertThat(page.headers().first("Content-Security-Policy"))
+                .contains("script-src 'self';", "frame-ancestors 'none'");
 
         FakeExchange script = file("/assets/page-1a_B.js", "Accept-Encoding", "gzip");
         assertThat(script.headers().first("Cache-Control")).contains("immutable");
-        assertThat(new GZIPInputStream(new ByteArrayInputStream(script.bytes()))).hasBinaryContent(file("/assets/page-1a_B.js").bytes());
+        assertThat(new GZIPInputStream(new ByteArrayInputStream(script.bytes())))
+                .hasBinaryContent(file("/assets/page-1a_B.js").bytes());
         assertThat(file("/assets/missing.js").status()).isEqualTo(404);
-        assertThat(new ConsoleFiles("/sample-console").answer(new FakeExchange("GET", "/assets/../index.html", Headers.EMPTY, new byte[0]))).isFalse();
+        assertThat(new ConsoleFiles("/sample-console")
+                        .answer(new FakeExchange("GET", "/assets/../index.html", Headers.EMPTY, new byte[0])))
+                .isFalse();
     }
 
     private static FakeExchange file(String target, String... headers) {
@@ -113,11 +142,19 @@ final class ConsoleAddressTest {
         cookie = cookieAt(store, lab, policy);
     }
 
-    private static String cookieAt(MemoryGateways at, MemoryGateways.Client owner, String policy) throws RequestException {
-        AccessKeys.Issued key = at.gateway.identities().keys()
+    private static String cookieAt(MemoryGateways at, MemoryGateways.Client owner, String policy)
+            throws RequestException {
+        AccessKeys.Issued key = at.gateway
+                .identities()
+                .keys()
                 .create(Caller.GATEWAY, owner.account.id(), "", new AccessKeys.Wanted("", "", "", "", policy, 0, true));
-        String body = "{\"accessKey\":\"%s\",\"secretKey\":\"%s\"}".formatted(key.key().accessKey(), key.secret());
-        FakeExchange exchange = new FakeExchange("POST", "/v1/session", Headers.of(BrowserSessions.HEADER, "cookie"), body.getBytes(StandardCharsets.UTF_8));
+        String body = "{\"accessKey\":\"%s\",\"secretKey\":\"%s\"}"
+                .formatted(key.key().accessKey(), key.secret());
+        FakeExchange exchange = new FakeExchange(
+                "POST",
+                "/v1/session",
+                Headers.of(BrowserSessions.HEADER, "cookie"),
+                body.getBytes(StandardCharsets.UTF_8));
         at.gateway.admin().handle(exchange);
         return exchange.headers().all("Set-Cookie").getFirst().split(";", 2)[0];
     }
@@ -127,7 +164,8 @@ final class ConsoleAddressTest {
     }
 
     private FakeExchange send(String method, String target, String body, String... headers) {
-        FakeExchange exchange = new FakeExchange(method, target, Headers.of(headers), body.getBytes(StandardCharsets.UTF_8));
+        FakeExchange exchange =
+                new FakeExchange(method, target, Headers.of(headers), body.getBytes(StandardCharsets.UTF_8));
         store.gateway.admin().handle(exchange);
         return exchange;
     }

@@ -30,16 +30,29 @@ record PasswordRoutes(AdminParts parts, AdminScopeCheck reach) {
         String ofRoot = " accounts/{account}/password";
         Field password = Field.text("password", "The new password.").needed();
         return List.of(
-                route("PutRootPassword", "PUT" + ofRoot, FULL.orOwn("iam:UpdateLoginProfile"),
+                route(
+                                "PutRootPassword",
+                                "PUT" + ofRoot,
+                                FULL.orOwn("iam:UpdateLoginProfile"),
                                 "Sets the password of an account's root. Users without an operator's role are refused, whatever their policies allow.")
                         .body(password)
-                        .does(request -> passwords().setOfRoot(request.caller(), account(request), request.required("password"))),
-                route("DeleteRootPassword", "DELETE" + ofRoot, FULL.orOwn("iam:DeleteLoginProfile"),
+                        .does(request -> passwords()
+                                .setOfRoot(request.caller(), account(request), request.required("password"))),
+                route(
+                                "DeleteRootPassword",
+                                "DELETE" + ofRoot,
+                                FULL.orOwn("iam:DeleteLoginProfile"),
                                 "Removes the password of an account's root, which ends the sessions that began with it.")
                         .does(request -> passwords().removeOfRoot(request.caller(), account(request))),
-                route("ChangeOwnPassword", "PUT password", SIGNED,
+                route(
+                                "ChangeOwnPassword",
+                                "PUT password",
+                                SIGNED,
                                 "Changes the caller's password. The calling browser stays signed in, and others are signed out.")
-                        .body(password, Field.text("oldPassword", "The current password.").needed())
+                        .body(
+                                password,
+                                Field.text("oldPassword", "The current password.")
+                                        .needed())
                         .does(this::changeOwn));
     }
 
@@ -65,7 +78,10 @@ record PasswordRoutes(AdminParts parts, AdminScopeCheck reach) {
         if (caller.identity().principal() instanceof Principal.User self) {
             User user = new NamedEntities(parts, reach).selfOrAllowed(request, account, self.name(), CHANGE);
             User changed = passwords().set(caller, passwords().verify(Party.of(account), user, old), password, false);
-            staySignedIn(request, new Lineage(account.id(), user.id(), changed.sessionEpoch(), before.accessKey(), before.secretMark()));
+            staySignedIn(
+                    request,
+                    new Lineage(
+                            account.id(), user.id(), changed.sessionEpoch(), before.accessKey(), before.secretMark()));
         } else {
             passwords().verifyOfRoot(Party.of(account), account, old);
             Lineage after = Lineage.of(account.id(), passwords().setOfRoot(caller, account, password));
@@ -79,7 +95,10 @@ record PasswordRoutes(AdminParts parts, AdminScopeCheck reach) {
     private void staySignedIn(AdminRequest request, Lineage lineage) throws RequestException {
         if (request.browser().session().isPresent()) {
             SignedIn next = parts.browsers().begin(lineage, Session.Terms.NONE);
-            request.browser().setCookie(parts.browsers().cookie().set(next.token(), request.signed().secure()));
+            request.browser()
+                    .setCookie(parts.browsers()
+                            .cookie()
+                            .set(next.token(), request.signed().secure()));
         }
     }
 }

@@ -2,7 +2,6 @@ package io.coffer.gateway.api.admin.session;
 
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.identity.User;
-import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.browser.BrowserSessions;
 import io.coffer.gateway.access.browser.SignedIn;
 import io.coffer.gateway.access.identity.Caller;
@@ -46,8 +45,11 @@ final class SessionOperations {
 
             @Meaning("The URL that S3 clients should use.") String s3Address,
             @Meaning("The default comes first.") List<String> regions,
-@Meaning("How often an open page should call RenewSession.") long renewEveryMillis,
-OwnPassword password) {}
+
+            @Meaning("How often an open page should call RenewSession.")
+            long renewEveryMillis,
+
+            OwnPassword password) {}
 
     /** Whether the caller has a password that it can change. */
     enum OwnPassword {
@@ -92,15 +94,25 @@ OwnPassword password) {}
             return OwnPassword.NOT_OFFERED;
         }
         if (user.isEmpty()) {
-            return parts.identities().passwords().rootHasOne(caller.account().id()) ? OwnPassword.SET : OwnPassword.UNSET;
+            return parts.identities().passwords().rootHasOne(caller.account().id())
+                    ? OwnPassword.SET
+                    : OwnPassword.UNSET;
         }
-        return parts.identities().entities().withId(User.class, user).map(User::password).isPresent()
+        return parts.identities()
+                        .entities()
+                        .withId(User.class, user)
+                        .map(User::password)
+                        .isPresent()
                 ? OwnPassword.SET
                 : OwnPassword.NOT_OFFERED;
     }
 
     void renew(AdminRequest request) throws AdminException, RequestException {
-        request.browser().setCookie(sessions.cookie().set(sessions.renew(current(request)).token(), request.signed().secure()));
+        request.browser()
+                .setCookie(sessions.cookie()
+                        .set(
+                                sessions.renew(current(request)).token(),
+                                request.signed().secure()));
     }
 
     /** The browser loses its cookie even if the sign-out cannot be stored. */

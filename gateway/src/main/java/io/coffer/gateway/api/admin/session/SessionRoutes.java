@@ -18,13 +18,23 @@ public final class SessionRoutes {
         SessionOperations sessions = new SessionOperations(parts, all);
         SignIns signIns = new SignIns(parts);
         return List.of(
-                route("GetSignInMethods", "GET session/methods", UNSIGNED, "Lists the ways to sign in besides keys and passwords.")
+                route(
+                                "GetSignInMethods",
+                                "GET session/methods",
+                                UNSIGNED,
+                                "Lists the ways to sign in besides keys and passwords.")
                         .answers(SignIns.SignInMethods.class, _ -> signIns.methods()),
-                route("BeginOpenIdSignIn", "POST session/openid", UNSIGNED, "Returns the page of an OpenID provider at which a browser signs in.")
+                route(
+                                "BeginOpenIdSignIn",
+                                "POST session/openid",
+                                UNSIGNED,
+                                "Returns the page of an OpenID provider at which a browser signs in.")
                         .changingNothing()
                         .body(
-                                Field.name("provider", "The name of the provider.").needed(),
-                                Field.text("redirectUri", "The console's address, as it is registered at the provider.").needed(),
+                                Field.name("provider", "The name of the provider.")
+                                        .needed(),
+                                Field.text("redirectUri", "The console's address, as it is registered at the provider.")
+                                        .needed(),
                                 Field.flag("fresh", "Has the provider ask for a login even if it remembers one."))
                         .answers(SignIns.ProviderPage.class, signIns::beginAtProvider),
                 route("SignIn", "POST session", UNSIGNED, "Begins a browser's session, and sets its cookie.")
@@ -35,14 +45,22 @@ public final class SessionRoutes {
                                 Field.text("user", "A user of that account. Default: its root."),
                                 Field.text("directoryUser", "A name in the LDAP directory. It needs password."),
                                 Field.text("password", "The person's password."),
-                                Field.text("newPassword", "Replaces a password that was refused with PasswordChangeRequired."),
+                                Field.text(
+                                        "newPassword",
+                                        "Replaces a password that was refused with PasswordChangeRequired."),
                                 Field.text("code", "The parameter code from an OpenID provider. It needs state."),
                                 Field.text("state", "The provider's parameter state."),
                                 Field.text("issuer", "The provider's parameter iss, if it has sent one."))
-                        .answers(SessionOperations.BrowserSession.class, request -> sessions.begin(request, signIns.check(request))),
+                        .answers(
+                                SessionOperations.BrowserSession.class,
+                                request -> sessions.begin(request, signIns.check(request))),
                 route("GetSession", "GET session", SIGNED, "Describes the caller, and the routes that it may call.")
                         .answers(SessionOperations.BrowserSession.class, sessions::show),
-                route("RenewSession", "POST session/renew", SIGNED, "Extends a browser's session, up to the limit that counts from its sign-in.")
+                route(
+                                "RenewSession",
+                                "POST session/renew",
+                                SIGNED,
+                                "Extends a browser's session, up to the limit that counts from its sign-in.")
                         .changingNothing()
                         .does(sessions::renew),
                 route("SignOut", "DELETE session", SIGNED, "Ends a browser's session on all gateways within a second.")

@@ -35,7 +35,9 @@ record SignIns(AdminParts parts) {
     private static final Pattern REDIRECT = Pattern.compile("https?://[!-~&&[^#]]{1,1000}");
 
     record SignInMethods(
-            @Meaning("Whether people of an LDAP directory can sign in.") boolean directory,
+            @Meaning("Whether people of an LDAP directory can sign in.")
+            boolean directory,
+
             List<SignInProvider> providers) {}
 
     record SignInProvider(String name, String label) {}
@@ -46,7 +48,11 @@ record SignIns(AdminParts parts) {
         return new SignInMethods(
                 parts.federation().hasDirectory(),
                 parts.federation().providersOfConsole().stream()
-                        .map(one -> new SignInProvider(one.name(), one.console().label().isEmpty() ? one.name() : one.console().label()))
+                        .map(one -> new SignInProvider(
+                                one.name(),
+                                one.console().label().isEmpty()
+                                        ? one.name()
+                                        : one.console().label()))
                         .toList());
     }
 
@@ -57,12 +63,16 @@ record SignIns(AdminParts parts) {
         }
         CodeRequest asked = CodeRequest.of(request.required("provider"), redirectUri, parts.secrets());
         String url = parts.federation().signInPage(asked, request.flag("fresh"));
-        request.browser().setCookie(parts.browsers().pending().keep(asked, request.signed().secure()));
+        request.browser()
+                .setCookie(
+                        parts.browsers().pending().keep(asked, request.signed().secure()));
         return new ProviderPage(url);
     }
 
     SignedIn check(AdminRequest request) throws AdminException, RequestException {
-        List<String> given = Stream.of("accessKey", "account", "directoryUser", "code").filter(request::has).toList();
+        List<String> given = Stream.of("accessKey", "account", "directoryUser", "code")
+                .filter(request::has)
+                .toList();
         if (given.size() != 1) {
             throw AdminException.invalid("give one of 'accessKey', 'account', 'directoryUser' and 'code'");
         }
@@ -90,10 +100,16 @@ record SignIns(AdminParts parts) {
         Account account = parts.identities().tenants().findAccount(accountName).orElse(null);
         if (account == null || userName.isEmpty()) {
             Password proven = passwords.verifyOfRoot(client, account, password);
-            return parts.browsers().begin(Lineage.of(Objects.requireNonNull(account).id(), proven), Session.Terms.NONE);
+            return parts.browsers()
+                    .begin(Lineage.of(Objects.requireNonNull(account).id(), proven), Session.Terms.NONE);
         }
         User user = passwords.verify(
-                client, parts.identities().entities().find(User.class, account.id(), userName).orElse(null), password);
+                client,
+                parts.identities()
+                        .entities()
+                        .find(User.class, account.id(), userName)
+                        .orElse(null),
+                password);
         SignedIn session = parts.browsers().begin(Lineage.of(user), Session.Terms.NONE);
         if (!Objects.requireNonNull(user.password()).resetRequired()) {
             return session;
@@ -101,7 +117,8 @@ record SignIns(AdminParts parts) {
         // That session has shown that the account is enabled. Its token never leaves the gateway.
         String next = request.optional("newPassword");
         if (next.isEmpty() || next.equals(password)) {
-            throw new AdminException(403, "PasswordChangeRequired", "this password must be replaced by a different one");
+            throw new AdminException(
+                    403, "PasswordChangeRequired", "this password must be replaced by a different one");
         }
         Request http = request.signed();
         User changed = passwords.set(Caller.of(session.identity(), http.peer(), http.nowMillis()), user, next, false);
@@ -136,7 +153,8 @@ record SignIns(AdminParts parts) {
                 .detail("origin", login.user().origin())
                 .detail("groups", String.join(", ", person.groups()))
                 .detail("policies", String.join(", ", person.policies().orElse(List.of())));
-        return parts.browsers().begin(Lineage.of(login.user()), new Session.Terms("", "", List.of(), Map.of(), person.context()));
+        return parts.browsers()
+                .begin(Lineage.of(login.user()), new Session.Terms("", "", List.of(), Map.of(), person.context()));
     }
 
     private static String name(AdminRequest request, String field) throws AdminException {
