@@ -30,7 +30,7 @@ export default function SignInAgain() {
       opened
       onClose={() => setShown(false)}
       title={t.ended}
-      size={400}
+      overlayProps={{ backgroundOpacity: 0.3, blur: 3 }}
       zIndex={ABOVE_DIALOGS}
       closeOnClickOutside={false}
       closeOnEscape={false}

@@ -68,6 +68,7 @@ export function SignInForm({ method, previous, onDone }: Props) {
           label={method === "key" ? t.secretKey : t.password}
           {...field(secret, setSecret)}
           autoComplete="current-password"
+          data-autofocus
         />
         {newPassword !== undefined && (
           <>
