@@ -31,6 +31,7 @@ import io.coffer.gateway.api.s3.operation.Operation;
 import io.coffer.gateway.api.s3.operation.SystemFiles;
 import io.coffer.gateway.api.web.CrossOrigin;
 import io.coffer.gateway.api.web.DeliveryHost;
+import io.coffer.gateway.api.web.LinksAtS3;
 import io.coffer.gateway.api.web.Serving;
 import io.coffer.gateway.api.web.Visits;
 import io.coffer.gateway.api.web.Websites;
@@ -77,13 +78,15 @@ final class ApiLayer {
         ids = new RequestIds(parts.clock(), parts.random());
         s3 = s3();
         serving = serving();
-        HostRouter sites = sites();
+        DeliveryHost delivery = delivery();
+        HostRouter sites = sites(delivery);
+        FrontEnd links = new LinksAtS3(access.hosts, delivery);
         MinioRequests minio = minio();
         FrontEnd iamAndSts = iamAndSts();
         FrontEnd keystone = new KeystoneService(ids, access.identities, access.audit, parts.clock());
         FrontEnd sessionS3 = new SessionS3(s3, access.browsers);
 
-        s3Address = firstOf(sites, minio::answerHealth, httpsOnly(minio::answerAdmin, iamAndSts))
+        s3Address = firstOf(sites, links, minio::answerHealth, httpsOnly(minio::answerAdmin, iamAndSts))
                 .before(s3);
         sitesAddress = sites.withoutS3();
         adminAddress = firstOf(iamAndSts, new ConsoleFiles("/console"), sessionS3, keystone)
@@ -149,15 +152,19 @@ final class ApiLayer {
                 new ObjectServer(features.cache));
     }
 
-    private HostRouter sites() {
-        DeliveryAccess allowed = features.deliveryAccess;
-        BucketHost delivery = new DeliveryHost(new DeliveryHost.Parts(
+    private DeliveryHost delivery() {
+        return new DeliveryHost(new DeliveryHost.Parts(
                 serving,
                 store.buckets,
                 store.documents,
                 access.profiles,
-                allowed,
+                features.deliveryAccess,
+                store.objects.list(),
                 parts.sealer().sealer()));
+    }
+
+    private HostRouter sites(BucketHost delivery) {
+        DeliveryAccess allowed = features.deliveryAccess;
         Authorizer ofVisitors =
                 new Authorizer(AnonymousVisitors.asServed(access.facts, serving.objects()), access.shares);
         SiteRules rules = new SiteRules(store.documents, allowed, new AnonymousVisitors(ofVisitors, allowed));

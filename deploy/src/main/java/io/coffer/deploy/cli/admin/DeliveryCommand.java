@@ -70,11 +70,15 @@ final class DeliveryCommand extends Noun {
             @Option(names = "--password", description = "Ask for a password, or read it from standard input.")
                     boolean password,
             @Option(names = "--shared", description = "Let CDNs cache the responses, at most until the link expires.")
-                    boolean shared)
+                    boolean shared,
+            @Option(names = "--listing", description = "Show visitors a list of the folder's files.") boolean listing)
             throws AdminFailure {
         Map<String, Object> link =
                 given(path.endsWith("/") ? "prefix" : "key", path, "expires", expires, "address", address);
         link.put("shared", shared);
+        if (listing) {
+ link.put("listing", true);
+}
         if (password) {
             link.put("password", new PasswordPrompt().readNew());
         }

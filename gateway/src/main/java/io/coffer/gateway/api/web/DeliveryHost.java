@@ -2,6 +2,8 @@ package io.coffer.gateway.api.web;
 
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.seal.Sealer;
+import io.coffer.gateway.access.request.QueryParameters;
+import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.Keys;
@@ -27,16 +29,19 @@ import io.coffer.gateway.feature.delivery.link.LinkBook;
 import io.coffer.gateway.feature.delivery.link.LinkCheck;
 import io.coffer.gateway.feature.delivery.link.LinkPath;
 import io.coffer.gateway.feature.delivery.link.Pass;
+import io.coffer.gateway.feature.website.Visitor;
 import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.BucketDocuments;
+import io.coffer.gateway.store.object.BucketLister;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The delivery host of every bucket: objects for everybody or for the holders of links, and never a listing. It is given nothing with
- * which it could write. Thread-safe.
+ * The delivery host of every bucket: objects for everybody or for the holders of links, and listings only for links that
+ * allow them. It is given nothing with which it could write. Thread-safe.
  */
 public final class DeliveryHost implements BucketHost {
     private static final int FOUND = 302;
+    private static final String UNKNOWN = "The link is unknown. It has ended, or it or its key was revoked.";
 
     private final Parts parts;
     private final ObjectServer objects;
@@ -49,7 +54,7 @@ public final class DeliveryHost implements BucketHost {
             BucketDocuments documents,
             SwitchSource switches,
             DeliveryAccess openness,
-
+            BucketLister lister,
             Sealer sealer) {}
 
     public DeliveryHost(Parts parts) {
@@ -59,9 +64,29 @@ public final class DeliveryHost implements BucketHost {
 
     @Override
     public void handle(Exchange exchange, HostMatch host) {
-        parts.serving()
-                .visits()
-                .handle(exchange, LoggedRequest.Host.DELIVERY, visit -> answer(visit, host), DeliveryHost::errorPage);
+        handle(exchange, visit -> answer(visit, host));
+    }
+
+    void handle(Exchange exchange, Visits.Answerer answerer) {
+        parts.serving().visits().handle(exchange, LoggedRequest.Host.DELIVERY, answerer, DeliveryHost::errorPage);
+    }
+
+    /** Answers a link that names its bucket. Without a token of that bucket, a visitor does not learn whether it exists. */
+    S3Response answer(Visit visit, HostMatch host, LinkPath.AtS3 link) throws RequestException {
+        Bucket bucket;
+        try {
+            bucket = parts.buckets().getPublished(link.bucket(), host.tenant());
+            visit.isFor(bucket);
+            if (!LinkCheck.isNamedIn(book(bucket), link.token())) {
+                bucket = parts.buckets().fetch(bucket.qualifiedName());
+            }
+        } catch (RequestException e) {
+            throw e.error() == RequestError.NO_SUCH_BUCKET ? denied(UNKNOWN) : e;
+        }
+        if (!host.isOf(bucket) || !LinkCheck.isNamedIn(book(bucket), link.token())) {
+            throw denied(UNKNOWN);
+        }
+        return answer(visit, bucket, new LinkPath(link.key(), link.token(), true));
     }
 
     private S3Response answer(Visit visit, HostMatch host) throws RequestException {
@@ -70,6 +95,10 @@ public final class DeliveryHost implements BucketHost {
             throw new RequestException(RequestError.NO_SUCH_BUCKET);
         }
         visit.isFor(bucket);
+        return answer(visit, bucket, LinkPath.parse(visit.head().target()));
+    }
+
+    private S3Response answer(Visit visit, Bucket bucket, LinkPath path) throws RequestException {
         Switches switches = parts.switches().ofBucket(bucket);
         if (!visit.peer().secure() && switches.get(Switch.TRANSPORT) == Choices.Transport.HTTPS_ONLY) {
             throw denied("This request must be sent by HTTPS: " + switches.explain(Switch.TRANSPORT) + ".");
@@ -82,12 +111,33 @@ public final class DeliveryHost implements BucketHost {
         if (preflight != null) {
             return preflight;
         }
-        LinkPath path = LinkPath.parse(visit.head().target());
         visit.isFor(path.key());
         // The pages of a public bucket may use the parameter for something else.
         boolean free = state.policy() == Choices.DeliveryPolicy.PUBLIC && !path.inPath();
         Pass pass = free ? null : admit(visit, bucket, path, state);
-        return serve(visit, new Audience(bucket, switches, parts.openness(), pass, visit.nowMillis()), path.key());
+        Audience audience = new Audience(bucket, switches, parts.openness(), pass, visit.nowMillis());
+        return pass != null && pass.listing() && isFolder(path.key())
+                ? list(visit, audience, pass.path(), path.key())
+                : serve(visit, audience, path.key());
+    }
+
+    private static boolean isFolder(String key) {
+        return key.isEmpty() || key.endsWith("/");
+    }
+
+    private S3Response list(Visit visit, Audience audience, String root, String folder) throws RequestException {
+        RequestHead head = visit.head();
+        if (!head.path().endsWith("/")) {
+            // The page's relative links need the slash.
+            return Redirects.toFolder(visit);
+        }
+        QueryParameters query = Request.parse(head.method(), head.target(), Headers.EMPTY, null).query();
+        Visitor visitor = key -> audience.covers(key) ? audience : null;
+        S3Response page = new FolderListing(parts.lister(), audience.bucket(), visitor, "", root, query).page(folder);
+        if (page == null) {
+            throw new RequestException(RequestError.NO_SUCH_KEY);
+        }
+        return page;
     }
 
     private Pass admit(Visit visit, Bucket bucket, LinkPath path, DeliveryAccess.State state) throws RequestException {
@@ -104,7 +154,7 @@ public final class DeliveryHost implements BucketHost {
             pass = now.id().equals(bucket.id()) ? links.admit(book(now), token, path.key(), visitor) : null;
         }
         if (pass == null) {
-            throw denied("The link is unknown. It has ended, or it or its key was revoked.");
+            throw denied(UNKNOWN);
         }
         return pass;
     }
@@ -116,7 +166,7 @@ public final class DeliveryHost implements BucketHost {
     private S3Response serve(Visit visit, Audience audience, String asked) throws RequestException {
         Bucket bucket = audience.bucket();
         SitePages pages = audience.switches().get(Switch.WEBSITE) ? SitePages.of(bucket, parts.documents()) : null;
-        boolean folder = asked.isEmpty() || asked.endsWith("/");
+        boolean folder = isFolder(asked);
         String key = pages != null && folder && audience.covers(asked + pages.start()) ? asked + pages.start() : asked;
         try {
             return objects.answer(visit, bucket, key, audience.terms());

@@ -39,13 +39,16 @@ final class FolderListing {
     private final Bucket bucket;
     private final Visitor visitor;
     private final String indexSuffix;
+    private final String root;
     private final String after;
 
-    FolderListing(BucketLister lister, Bucket bucket, Visitor visitor, String indexSuffix, QueryParameters query) {
+    /** @param root the topmost folder that the visitor can reach */
+    FolderListing(BucketLister lister, Bucket bucket, Visitor visitor, String indexSuffix, String root, QueryParameters query) {
         this.lister = lister;
         this.bucket = bucket;
         this.visitor = visitor;
         this.indexSuffix = indexSuffix;
+        this.root = root;
         this.after = Objects.requireNonNullElse(query.first(AFTER), "");
     }
 
@@ -59,12 +62,12 @@ final class FolderListing {
     S3Response page(String folder) throws RequestException {
         Keys.check(folder + after);
         BucketLister.Page<ObjectVersion> page = visible(folder, after.isEmpty() ? "" : folder + after);
-        if (page.entries().isEmpty() && !folder.isEmpty() && after.isEmpty()) {
+        if (page.entries().isEmpty() && !folder.equals(root) && after.isEmpty()) {
             return null;
         }
         StringBuilder body = new StringBuilder(
                 "<table>\n<tr><th>Name</th><th class=\"size\">Bytes</th><th>Modified (UTC)</th></tr>\n");
-        if (!folder.isEmpty()) {
+        if (!folder.equals(root)) {
             row("../", "../", "", "", body);
         }
         for (Entry<ObjectVersion> entry : page.entries()) {

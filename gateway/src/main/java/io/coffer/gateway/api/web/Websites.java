@@ -60,7 +60,7 @@ public final class Websites implements BucketHost {
         Request request = Request.parse("GET", visit.head().target(), Headers.EMPTY, null);
         Visitor visitor = parts.rules().visitor(visit, bucket, switches);
         FolderListing listing = switches.get(Switch.FOLDER_LISTING)
-                ? new FolderListing(parts.lister(), bucket, visitor, configuration.indexSuffix(), request.query())
+                ? new FolderListing(parts.lister(), bucket, visitor, configuration.indexSuffix(), "", request.query())
                 : null;
         Site.Options options = new Site.Options(switches.get(Switch.SINGLE_PAGE), listing);
         return new Site(parts.serving().objects(), visit, bucket, configuration, visitor, options).answer(request);

@@ -87,7 +87,8 @@ public final class DeliveryRoutes {
                                 Field.text("password", "The password for visitors, 8 to 128 characters."),
                                 Field.flag(
                                         "shared",
-                                        "Lets CDNs and other shared caches keep the answers, at most until the link ends."))
+                                        "Lets CDNs and other shared caches keep the answers, at most until the link ends."),
+ Field.flag("listing", "Shows visitors a list of the folder's files. The caller needs s3:ListBucket for it."))
                         .answers(LinkOperations.MadeLink.class, links::create),
                 route(
                                 "ListDeliveryLinks",

@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.delivery;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.encryption.Encryption;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** The links that a bucket lists, which can be revoked one by one. Thread-safe. */
 final class LinkOperations {
@@ -31,6 +33,7 @@ final class LinkOperations {
     private static final Duration LONGEST_LIFE = Duration.ofDays(3653);
     private static final int ID_BYTES = 8;
     private static final int SECRET_BYTES = 16;
+    private static final Pattern LOOPBACK = Pattern.compile("(?i)https?://(([^/:]+\\.)?localhost|127\\.[0-9.]+|\\[::1])(:[0-9]+)?/");
 
     private final AdminParts parts;
     private final Callers callers;
@@ -53,6 +56,9 @@ final class LinkOperations {
             boolean hasPassword,
             boolean shared,
 
+ @Meaning("Whether visitors see a list of the folder's files.")
+            boolean listing,
+
             @Meaning("Whether it opens objects under SSE-KMS.")
             boolean opensKmsObjects,
 
@@ -69,6 +75,7 @@ final class LinkOperations {
                     pass.address(),
                     !link.passwordHash().isEmpty(),
                     pass.shared(),
+ pass.listing(),
                     pass.managedKeys(),
                     Times.text(link.createdMillis()),
                     link.maker());
@@ -85,7 +92,10 @@ final class LinkOperations {
             String expires,
 
             @Meaning("A remark for the link's creator; usually empty.")
-            String note) {
+            String note,
+
+ @Meaning("Whether the URL names a loopback address, so that it does not open on other computers.")
+ boolean isLocal) {
         @Override
         public String toString() {
             return "link " + id;
@@ -110,7 +120,6 @@ final class LinkOperations {
                     "a shared cache would check neither a password nor an address, so 'shared' goes with neither");
         }
         boolean isPublic = requireOpen(call, guarded);
-        String address = hosts.addressOf(call);
         String hash = request.has("password")
                 ? parts.identities()
                         .passwords()
@@ -120,6 +129,7 @@ final class LinkOperations {
         String note = note(call, pass, isPublic);
         ListedLink link =
                 new ListedLink(books.random(ID_BYTES), books.random(SECRET_BYTES), pass, hash, now, call.arn());
+        String url = url(request, call, link);
         books.change(call.bucket(), book -> {
             if (book.links().size() >= MAX_LINKS) {
                 throw new RequestException(
@@ -130,7 +140,16 @@ final class LinkOperations {
         });
         request.note("link", link.id());
         return new MadeLink(
-                link.id(), address + LinkPath.of(link.token(), pass.path()), Times.text(pass.expiresMillis()), note);
+                link.id(), url, Times.text(pass.expiresMillis()), note, LOOPBACK.matcher(url).lookingAt());
+    }
+
+    /** A link leads to the bucket's delivery host, or to the S3 address if it has none. */
+    private String url(AdminRequest request, Callers.Call call, ListedLink link) throws AdminException {
+        String key = link.pass().path();
+        String s3 = parts.s3Address().forSenderOf(request.signed().headers());
+        return s3.isEmpty() || parts.delivery().addresses().of(call.bucket(), call.switches()).isPresent()
+                ? hosts.addressOf(call) + LinkPath.of(link.token(), key)
+                : s3 + new LinkPath.AtS3(call.bucket().qualifiedName(), link.token(), key).path();
     }
 
     private Pass pass(AdminRequest request, Callers.Call call, long now) throws AdminException, RequestException {
@@ -151,12 +170,28 @@ final class LinkOperations {
         if (end - now > LONGEST_LIFE.toMillis()) {
             throw AdminException.invalid("'expires' must lie within ten years");
         }
-        Pass pass = new Pass(path, folder, end, address, request.flag("shared"), managedKeys);
+        boolean listing = request.flag("listing");
+        if (listing) {
+            requireListing(call, folder, path);
+        }
+        Pass pass = new Pass(path, folder, end, address, request.flag("shared"), managedKeys, listing);
         if (!call.couldUse(pass)) {
             throw Callers.lacking(
                     "s3:GetObject from every address that may use the link, until it ends, whatever the object's tags and grants");
         }
         return pass;
+    }
+
+    private void requireListing(Callers.Call call, boolean folder, String prefix) throws AdminException, RequestException {
+        if (!folder) {
+            throw AdminException.invalid("only a link to a folder can have a 'listing'");
+        }
+        if (!call.mayKnowWhatIsMissing(prefix)) {
+            throw Callers.lacking("s3:ListBucket with the folder as the prefix");
+        }
+        if (!parts.metadata().hasReached(KnownVersions.DISK_FAULTS)) {
+            throw new RequestException(RequestError.UPGRADE_UNFINISHED);
+        }
     }
 
     /** A prefix always means a folder, so a link for {@code a} never opens {@code ab/}. */

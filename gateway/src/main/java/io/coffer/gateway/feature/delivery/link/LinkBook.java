@@ -31,7 +31,10 @@ public record LinkBook(Map<String, SigningKey> keys, Map<String, ListedLink> lin
     public static final LinkBook EMPTY = new LinkBook(Map.of(), Map.of());
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkBook.class);
-    private static final int VERSION = 1;
+    private static final int FIRST_VERSION = 1;
+
+    /** Written only if a link has a listing, because gateways before cluster version 6 cannot read it. */
+    private static final int WITH_LISTINGS = 2;
 
     public LinkBook {
         keys = Collections.unmodifiableMap(new TreeMap<>(keys));
@@ -88,9 +91,10 @@ public record LinkBook(Map<String, SigningKey> keys, Map<String, ListedLink> lin
     }
 
     byte[] encode() {
+        boolean listings = links.values().stream().anyMatch(link -> link.pass().listing());
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.writeByte(VERSION);
+            out.writeByte(listings ? WITH_LISTINGS : FIRST_VERSION);
             out.writeInt(keys.size());
             for (SigningKey key : keys.values()) {
                 out.writeUTF(key.id());
@@ -104,6 +108,9 @@ public record LinkBook(Map<String, SigningKey> keys, Map<String, ListedLink> lin
                 out.writeUTF(link.id());
                 out.writeUTF(link.secret());
                 write(link.pass(), out);
+                if (listings) {
+ out.writeBoolean(link.pass().listing());
+}
                 out.writeUTF(link.passwordHash());
                 out.writeLong(link.createdMillis());
                 out.writeUTF(link.maker());
@@ -125,7 +132,8 @@ public record LinkBook(Map<String, SigningKey> keys, Map<String, ListedLink> lin
 
     static LinkBook decode(byte[] bytes) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
-        if (in.readByte() != VERSION) {
+        int version = in.readByte();
+        if (version != FIRST_VERSION && version != WITH_LISTINGS) {
             throw new IOException("the document has an unknown version");
         }
         Map<String, SigningKey> keys = new HashMap<>();
@@ -136,14 +144,14 @@ public record LinkBook(Map<String, SigningKey> keys, Map<String, ListedLink> lin
         Map<String, ListedLink> links = new HashMap<>();
         for (int left = in.readInt(); left > 0; left--) {
             ListedLink link =
-                    new ListedLink(in.readUTF(), in.readUTF(), readPass(in), in.readUTF(), in.readLong(), in.readUTF());
+                    new ListedLink(in.readUTF(), in.readUTF(), readPass(in, version), in.readUTF(), in.readLong(), in.readUTF());
             links.put(link.id(), link);
         }
         return new LinkBook(keys, links);
     }
 
-    private static Pass readPass(DataInputStream in) throws IOException {
+    private static Pass readPass(DataInputStream in, int version) throws IOException {
         return new Pass(
-                in.readUTF(), in.readBoolean(), in.readLong(), in.readUTF(), in.readBoolean(), in.readBoolean());
+                in.readUTF(), in.readBoolean(), in.readLong(), in.readUTF(), in.readBoolean(), in.readBoolean(), version == WITH_LISTINGS && in.readBoolean());
     }
 }

@@ -55,6 +55,15 @@ public final class LinkCheck {
         return signer == null ? null : require(verify(signer, signed, key), key, visitor);
     }
 
+    /** Whether the book has the link or the signing key whose id the token names. This admits nobody. */
+    public static boolean isNamedIn(LinkBook book, String token) {
+        Matcher listed = LISTED.matcher(token);
+        Matcher signed = SIGNED.matcher(token);
+        return listed.matches()
+                ? book.links().containsKey(listed.group("id"))
+                : signed.matches() && book.keys().containsKey(signed.group("id"));
+    }
+
     private static Pass verify(SigningKey signer, Matcher token, String key) throws RequestException {
         String depth = token.group("depth");
         String path = depth == null ? key : folder(key, Integer.parseInt(depth));

@@ -4,6 +4,7 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.UriEncoding;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,32 @@ import org.jspecify.annotations.Nullable;
  */
 public record LinkPath(String key, @Nullable String token, boolean inPath) {
     private static final String IN_PATH = "/~link/";
+    private static final String ENCODED = "/%7Elink/";
     private static final String IN_QUERY = "link=";
+
+    /** A link at the S3 address, where the bucket stands before the token. */
+    public record AtS3(String bucket, String token, String key) {
+        /** No bucket's name has a tilde, so no path-style request of S3 begins like this. */
+        public static boolean isMeant(String target) {
+            return target.startsWith(IN_PATH) || target.regionMatches(true, 0, ENCODED, 0, ENCODED.length());
+        }
+
+        /** InvalidURI as for any link. Missing parts are empty. */
+        public static AtS3 parse(String target) throws RequestException {
+            LinkPath outer = LinkPath.parse(target);
+            String[] rest = outer.key().split("/", 2);
+            return new AtS3(Objects.requireNonNullElse(outer.token(), ""), rest[0], rest.length == 1 ? "" : rest[1]);
+        }
+
+        public String path() {
+            return of(bucket + '/' + token, key);
+        }
+
+        @Override
+        public String toString() {
+            return key;
+        }
+    }
 
     /** InvalidURI for a target that is not percent-encoded UTF-8, or has a segment that a proxy or a cache might resolve. */
     public static LinkPath parse(String target) throws RequestException {

@@ -25,6 +25,17 @@ final class LinkFormatTest {
     }
 
     @Test
+    void aBookWithAListingHasTheseBytes() throws Exception {
+        String bytes = "02" + "00000000" + "00000001" + "00016c" + "000174" + "0002612f" + "01" + "0000000000000002"
+                + "0000" + "00" + "00" + "01" + "000168" + "0000000000000003" + "00016e";
+        LinkBook book = LinkBook.EMPTY.with(
+                new ListedLink("l", "t", new Pass("a/", true, 2, "", false, false, true), "h", 3, "n"));
+
+        assertThat(HexFormat.of().formatHex(book.encode())).isEqualTo(bytes);
+        assertThat(LinkBook.decode(HexFormat.of().parseHex(bytes))).isEqualTo(book);
+    }
+
+    @Test
     void theTestVectorsOfTheManualOpenTheirPaths() throws Exception {
         LinkBook book = LinkBook.EMPTY.with(new SigningKey("0123abcd", SECRET, 0, "", true));
         LinkCheck.Visitor visitor = new LinkCheck.Visitor(InetAddress.getLoopbackAddress(), null, 0);

@@ -1,0 +1,178 @@
+import { md5 } from "@noble/hashes/legacy.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
+import { isRefusal } from "../api/http";
+import { contentMd5 } from "../api/s3";
+import { parseXml, text, toXml } from "../api/xml";
+import { bytes } from "../language/format";
+import { contentType } from "./contentType";
+import { request } from "./request";
+import { t } from "./texts";
+import { forget, recall, remember } from "./unfinished";
+import type { Multipart, Upload } from "./upload";
+
+const MIB = 1024 ** 2;
+const USUAL_PART = 8 * MIB;
+const MAX_PARTS = 10_000;
+const MAX_SIZE = MAX_PARTS * 5120 * MIB;
+
+/** Browsers open six connections to a host, and the pages need some of them. */
+export const PARALLEL = 4;
+
+let busySlots = 0;
+const waitingForSlot: (() => void)[] = [];
+
+async function inSlot<T>(work: () => Promise<T>): Promise<T> {
+  if (busySlots < PARALLEL) busySlots++;
+  else await new Promise<void>((resolve) => waitingForSlot.push(resolve));
+  try {
+    return await work();
+  } finally {
+    const next = waitingForSlot.shift();
+    if (next) next();
+    else busySlots--;
+  }
+}
+
+/** Hashes in small pieces, between which the page can react. */
+async function md5Of(blob: Blob, signal: AbortSignal): Promise<Uint8Array> {
+  const hash = md5.create();
+  for (let at = 0; at < blob.size; at += MIB) {
+    signal.throwIfAborted();
+    hash.update(new Uint8Array(await blob.slice(at, at + MIB).arrayBuffer()));
+  }
+  return hash.digest();
+}
+
+const mayReplace = (upload: Upload) => upload.batch.existing === "replace";
+
+const condition = (upload: Upload): Record<string, string> => (mayReplace(upload) ? {} : { "If-None-Match": "*" });
+
+/** The ETag of the object at the upload's key; undefined if there is none, or the person may not read it. */
+async function storedEtag(upload: Upload, signal: AbortSignal): Promise<string | undefined> {
+  try {
+    return (await request(upload, { method: "HEAD" }, signal)).getResponseHeader("ETag") ?? undefined;
+  } catch (error) {
+    if (isRefusal(error)) return undefined;
+    throw error;
+  }
+}
+
+/** Stores the file, unless its key is taken and may not be replaced. */
+export async function transfer(upload: Upload, signal: AbortSignal): Promise<"done" | "exists"> {
+  if (upload.size > MAX_SIZE) throw new Error(t.tooLarge(bytes(MAX_SIZE)));
+  try {
+    return await (upload.size > USUAL_PART ? sendInParts(upload, signal) : inSlot(() => sendWhole(upload, signal)));
+  } catch (error) {
+    if (isRefusal(error, "PreconditionFailed")) return "exists";
+    const unreadable = error instanceof DOMException && ["NotReadableError", "NotFoundError"].includes(error.name);
+    throw unreadable ? new Error(t.unreadable) : error;
+  }
+}
+
+async function sendWhole(upload: Upload, signal: AbortSignal) {
+  const digest = await md5Of(upload.file, signal);
+  // Identical content needs no question. It is also the result of an attempt whose answer was lost.
+  const outcome = (etag: string | undefined) => (etag?.includes(bytesToHex(digest)) ? "done" : "exists");
+  const taken = upload.size > MIB && !mayReplace(upload) && (await storedEtag(upload, signal));
+  if (taken) return outcome(taken);
+  const headers = { "Content-MD5": contentMd5(digest), "Content-Type": contentType(upload.file), ...condition(upload) };
+  try {
+    await request(upload, { method: "PUT", headers, body: upload.file }, signal);
+    return "done";
+  } catch (error) {
+    if (!isRefusal(error, "PreconditionFailed")) throw error;
+    return outcome(await storedEtag(upload, signal));
+  }
+}
+
+async function sendInParts(upload: Upload, signal: AbortSignal) {
+  if (!upload.progress && !mayReplace(upload) && (await storedEtag(upload, signal))) return "exists";
+  try {
+    await sendAndComplete(upload, signal);
+  } catch (error) {
+    // A lifecycle rule or another client has ended or changed the upload.
+    if (!isRefusal(error, "NoSuchUpload", "InvalidPart", "ConditionalRequestConflict")) throw error;
+    await discard(upload).catch(() => {});
+    await sendAndComplete(upload, signal);
+  }
+  forget(upload);
+  upload.progress = undefined;
+  return "done";
+}
+
+async function open(upload: Upload, count: number, signal: AbortSignal): Promise<Multipart> {
+  const earlier = recall(upload);
+  if (earlier?.size === upload.size) {
+    // Sending one part again proves that the upload is still open.
+    delete earlier.parts[count];
+    return earlier;
+  }
+  if (earlier) await abort(upload, earlier).catch(() => {});
+  const headers = { "Content-Type": contentType(upload.file) };
+  const { responseText } = await request(upload, { method: "POST", query: { uploads: "" }, headers }, signal);
+  const multipart = { id: text(parseXml(responseText), "UploadId"), size: upload.size, began: Date.now(), parts: {} };
+  remember(upload, multipart);
+  return multipart;
+}
+
+async function sendAndComplete(upload: Upload, signal: AbortSignal) {
+  const partSize = Math.max(USUAL_PART, Math.ceil(upload.size / MAX_PARTS / MIB) * MIB);
+  const numbers = Array.from({ length: Math.ceil(upload.size / partSize) }, (_, index) => index + 1);
+  upload.progress ??= { multipart: await open(upload, numbers.length, signal), verified: new Set() };
+  const { multipart, verified } = upload.progress;
+  const query = { uploadId: multipart.id };
+
+  /** A stored part is reused only if it has the digest of this file's bytes, so two files are never mixed. */
+  const sendPart = async (number: number, body: Blob, signal: AbortSignal) => {
+    const digest = contentMd5(await md5Of(body, signal));
+    if (multipart.parts[number]?.md5 !== digest) {
+      const headers = { "Content-MD5": digest };
+      const put = { method: "PUT", query: { ...query, partNumber: String(number) }, headers, body } as const;
+      const etag = (await request(upload, put, signal)).getResponseHeader("ETag") ?? "";
+      multipart.parts[number] = { md5: digest, etag };
+      // The record grows with each part, so a long one is written less often.
+      if (number < 500 || number % 20 === 0) remember(upload, multipart);
+    }
+    verified.add(number);
+  };
+  upload.sent = 0;
+  await inParallel(numbers, signal, async (number, signal) => {
+    const body = upload.file.slice((number - 1) * partSize, number * partSize);
+    if (!verified.has(number)) await inSlot(() => sendPart(number, body, signal));
+    upload.sent += body.size;
+  });
+
+  // The store answers a repeated completion like the first, so a lost answer does no harm.
+  const parts = numbers.map((number) => ({ PartNumber: number, ETag: multipart.parts[number]?.etag }));
+  const body = toXml("CompleteMultipartUpload", { Part: parts });
+  await request(upload, { method: "POST", query, headers: condition(upload), body }, signal);
+}
+
+/** Stops at the first failure, and throws it when all work has ended. */
+async function inParallel<T>(items: T[], outer: AbortSignal, work: (item: T, signal: AbortSignal) => Promise<void>) {
+  const failure = new AbortController();
+  const signal = AbortSignal.any([outer, failure.signal]);
+  const remaining = items.values();
+  const worker = async () => {
+    for (const item of remaining) await work(item, signal);
+  };
+  await Promise.all(Array.from({ length: PARALLEL }, () => worker().catch((error: unknown) => failure.abort(error))));
+  signal.throwIfAborted();
+}
+
+async function abort(upload: Upload, { id }: Multipart) {
+  try {
+    await request(upload, { method: "DELETE", query: { uploadId: id } }, new AbortController().signal);
+  } catch (error) {
+    if (!isRefusal(error, "NoSuchUpload", "NoSuchBucket")) throw error;
+  }
+}
+
+/** Deletes the stored parts of an upload that is not running. */
+export async function discard(upload: Upload) {
+  const multipart = upload.progress?.multipart;
+  if (!multipart) return;
+  upload.progress = undefined;
+  forget(upload);
+  await abort(upload, multipart);
+}

@@ -1,0 +1,34 @@
+import type { Multipart, Upload } from "./upload";
+
+const PREFIX = "coffer-upload:";
+const KEPT_MILLIS = 7 * 86_400_000;
+
+const nameOf = ({ batch, key }: Upload) => PREFIX + JSON.stringify([batch.holder, batch.bucket, key]);
+
+function read(name: string): Multipart | undefined {
+  try {
+    const stored: Multipart = JSON.parse(localStorage.getItem(name) ?? "");
+    return Date.now() - stored.began < KEPT_MILLIS ? stored : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** The multipart upload that an earlier page began for this key. Its parts may be those of another file. */
+export const recall = (upload: Upload) => read(nameOf(upload));
+
+export function remember(upload: Upload, multipart: Multipart) {
+  try {
+    localStorage.setItem(nameOf(upload), JSON.stringify(multipart));
+  } catch {
+    // With a full storage the upload continues, but a reload loses its latest parts.
+  }
+}
+
+export const forget = (upload: Upload) => localStorage.removeItem(nameOf(upload));
+
+export function forgetExpired() {
+  for (const name of Object.keys(localStorage)) {
+    if (name.startsWith(PREFIX) && !read(name)) localStorage.removeItem(name);
+  }
+}

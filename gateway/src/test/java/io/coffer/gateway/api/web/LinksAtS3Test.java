@@ -1,0 +1,102 @@
+package io.coffer.gateway.api.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.gateway.api.s3.FakeExchange;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class LinksAtS3Test extends DeliveryFixture {
+    private static final String POLICY = "Content-Security-Policy";
+
+    @BeforeEach
+    void openToLinks() {
+        policy("signed");
+    }
+
+    private String linkAtS3(String members) {
+        return link(members).replace("/~link/", "/~link/media/");
+    }
+
+    private FakeExchange open(String target, String... headers) {
+        return visit("GET", "192.0.2.1:9000", target, headers);
+    }
+
+    @Test
+    void aLinkOpensItsFileAndNothingElse() {
+        put("a/50% a+b #1.txt", "odd");
+        String link = linkAtS3("'key':'a/50% a+b #1.txt'");
+
+        has(open(link), 200, "odd");
+        has(open(link.replace("~", "%7e")), 200, "odd");
+        says(open(link.substring(0, link.indexOf("/a/")) + "/a/one.txt"), 403, "does not cover");
+        says(open(link.replaceFirst("-[0-9a-f]{32}", "-" + "0".repeat(32))), 403, "unknown");
+        says(visit("PUT", "example.test", link), 405, "MethodNotAllowed");
+        says(open(linkAtS3("'key':'a/one.txt','password':'long enough'")), 401, "needs its password");
+        policy("off");
+        says(open(link), 403, "delivery.policy is off");
+    }
+
+    @Test
+    void withoutATokenOfTheBucketAllRefusalsAreAlike() {
+        String token = "l" + "0".repeat(16) + "-" + "0".repeat(32);
+        for (String policy : List.of("public", "off")) {
+            policy(policy);
+            for (String bucket : List.of("media", "missing", "campus:media", "", ":", "%00", "b".repeat(5000))) {
+                says(open("/~link/" + bucket + "/" + token + "/a/one.txt"), 403, "The link is unknown");
+                says(open("/~link/" + bucket + "/a/one.txt"), 403, "The link is unknown");
+                says(open("/~link/" + bucket), 403, "The link is unknown");
+            }
+        }
+    }
+
+    @Test
+    void atABucketsOwnHostThePathIsAKey() {
+        says(visit("GET", "media.example.test", linkAtS3("'key':'a/one.txt'")), 403, "<Code>AccessDenied</Code>");
+    }
+
+    @Test
+    void storedPagesAreSandboxed() {
+        String folder = linkAtS3("'prefix':'a/'");
+        for (String type : List.of("text/html", "image/svg+xml", "video/x+xml", "video/mp4, text/html")) {
+            put("a/page", "<script>", "Content-Type", type);
+            aSecondPasses();
+            assertThat(open(folder + "page").headers().first(POLICY)).as(type).isEqualTo("sandbox allow-downloads");
+        }
+        put("a/paper", "%PDF", "Content-Type", "application/pdf");
+        assertThat(open(folder + "paper").headers().first(POLICY)).isNull();
+    }
+
+    @Test
+    void onlyALinkWithAListingShowsNames() throws Exception {
+        put("a/", "");
+        put("a/sub/<two>.txt", "two");
+        put("ab/three.txt", "three");
+        String create = "POST buckets/media/delivery/links {'prefix':'a/','listing':true}";
+        says(admin(lab, create), 409, "UpgradeUnfinished");
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        aSecondPasses();
+        String folder = linkAtS3("'prefix':'a/','listing':true");
+
+        assertThat(open(folder).text()).contains("\"./one.txt\"", "\"./sub/\"").doesNotContain("../", "three");
+        assertThat(open(folder + "?after=one.txt").text()).contains("./sub/").doesNotContain("one.txt");
+        assertThat(open(folder + "sub/").text()).contains("&lt;two&gt;.txt", "../");
+        says(get(folder.replace("/media/", "/")), 200, "one.txt");
+        says(open(folder + "none/"), 404, "NoSuchKey");
+        says(open(folder.replace("/a/", "/")), 403, "does not cover");
+        has(open(linkAtS3("'prefix':'a/'")), 200, "");
+        says(open(linkAtS3("'prefix':'/','listing':true")), 200, "./ab/");
+        says(open(linkAtS3("'prefix':'empty/','listing':true")), 200, "Index of /empty/");
+        says(admin(lab, create.replace("'prefix':'a/'", "'key':'a/one.txt'")), 400, "only a link to a folder");
+
+        Key reader = user("reader", """
+                {'Effect':'Allow','Action':'s3:GetObject','Resource':'*'},
+                {'Effect':'Allow','Action':'s3:ListBucket','Resource':'*','Condition':{'StringLike':{'s3:prefix':'ab/*'}}}""");
+        says(admin(reader, create), 403, "s3:ListBucket");
+        says(admin(reader, create.replace("'a/'", "'/'")), 403, "s3:ListBucket");
+        says(admin(reader, create.replace("'a/'", "'ab/'")), 200, "/~link/");
+    }
+}
