@@ -57,7 +57,9 @@ public final class Nginx implements AutoCloseable {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
-        String servers = admins.stream().map(admin -> "server " + admin.getAuthority() + ";").collect(Collectors.joining());
+        String servers = admins.stream()
+                .map(admin -> "server " + admin.getAuthority() + ";")
+                .collect(Collectors.joining());
         Files.createDirectories(directory);
         Files.writeString(directory.resolve("nginx.conf"), CONFIGURATION.formatted(servers, port, directives));
         process = launch();
@@ -81,7 +83,8 @@ public final class Nginx implements AutoCloseable {
         Path log = directory.resolve("nginx.log");
         Path pid = directory.resolve("nginx.pid");
         Files.deleteIfExists(pid);
-        Process started = new ProcessBuilder(PROGRAM.toString(), "-p", directory + "/", "-c", "nginx.conf", "-e", "stderr")
+        Process started = new ProcessBuilder(
+                        PROGRAM.toString(), "-p", directory + "/", "-c", "nginx.conf", "-e", "stderr")
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();

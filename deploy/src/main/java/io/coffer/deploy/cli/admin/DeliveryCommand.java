@@ -77,8 +77,8 @@ final class DeliveryCommand extends Noun {
                 given(path.endsWith("/") ? "prefix" : "key", path, "expires", expires, "address", address);
         link.put("shared", shared);
         if (listing) {
- link.put("listing", true);
-}
+            link.put("listing", true);
+        }
         if (password) {
             link.put("password", new PasswordPrompt().readNew());
         }

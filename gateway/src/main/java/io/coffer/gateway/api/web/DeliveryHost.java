@@ -131,7 +131,8 @@ public final class DeliveryHost implements BucketHost {
             // The page's relative links need the slash.
             return Redirects.toFolder(visit);
         }
-        QueryParameters query = Request.parse(head.method(), head.target(), Headers.EMPTY, null).query();
+        QueryParameters query =
+                Request.parse(head.method(), head.target(), Headers.EMPTY, null).query();
         Visitor visitor = key -> audience.covers(key) ? audience : null;
         S3Response page = new FolderListing(parts.lister(), audience.bucket(), visitor, "", root, query).page(folder);
         if (page == null) {

@@ -43,7 +43,13 @@ final class FolderListing {
     private final String after;
 
     /** @param root the topmost folder that the visitor can reach */
-    FolderListing(BucketLister lister, Bucket bucket, Visitor visitor, String indexSuffix, String root, QueryParameters query) {
+    FolderListing(
+            BucketLister lister,
+            Bucket bucket,
+            Visitor visitor,
+            String indexSuffix,
+            String root,
+            QueryParameters query) {
         this.lister = lister;
         this.bucket = bucket;
         this.visitor = visitor;

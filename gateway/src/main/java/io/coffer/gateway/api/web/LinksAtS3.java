@@ -44,7 +44,8 @@ public final class LinksAtS3 implements FrontEnd {
     }
 
     private static S3Response guarded(S3Response response) {
-        Headers.Builder headers = new Headers.Builder().addAll(response.headers()).add("Referrer-Policy", "no-referrer");
+        Headers.Builder headers =
+                new Headers.Builder().addAll(response.headers()).add("Referrer-Policy", "no-referrer");
         String type = Objects.requireNonNullElse(response.headers().first("Content-Type"), "");
         // The browser's copy already has the policy that fits its type.
         if (response.status() != NOT_MODIFIED && !VIEWED.matcher(type).matches()) {

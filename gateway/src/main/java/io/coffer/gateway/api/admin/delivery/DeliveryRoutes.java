@@ -88,7 +88,9 @@ public final class DeliveryRoutes {
                                 Field.flag(
                                         "shared",
                                         "Lets CDNs and other shared caches keep the answers, at most until the link ends."),
- Field.flag("listing", "Shows visitors a list of the folder's files. The caller needs s3:ListBucket for it."))
+                                Field.flag(
+                                        "listing",
+                                        "Shows visitors a list of the folder's files. The caller needs s3:ListBucket for it."))
                         .answers(LinkOperations.MadeLink.class, links::create),
                 route(
                                 "ListDeliveryLinks",

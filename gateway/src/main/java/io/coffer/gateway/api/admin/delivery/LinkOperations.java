@@ -33,7 +33,8 @@ final class LinkOperations {
     private static final Duration LONGEST_LIFE = Duration.ofDays(3653);
     private static final int ID_BYTES = 8;
     private static final int SECRET_BYTES = 16;
-    private static final Pattern LOOPBACK = Pattern.compile("(?i)https?://(([^/:]+\\.)?localhost|127\\.[0-9.]+|\\[::1])(:[0-9]+)?/");
+    private static final Pattern LOOPBACK =
+            Pattern.compile("(?i)https?://(([^/:]+\\.)?localhost|127\\.[0-9.]+|\\[::1])(:[0-9]+)?/");
 
     private final AdminParts parts;
     private final Callers callers;
@@ -56,7 +57,7 @@ final class LinkOperations {
             boolean hasPassword,
             boolean shared,
 
- @Meaning("Whether visitors see a list of the folder's files.")
+            @Meaning("Whether visitors see a list of the folder's files.")
             boolean listing,
 
             @Meaning("Whether it opens objects under SSE-KMS.")
@@ -75,7 +76,7 @@ final class LinkOperations {
                     pass.address(),
                     !link.passwordHash().isEmpty(),
                     pass.shared(),
- pass.listing(),
+                    pass.listing(),
                     pass.managedKeys(),
                     Times.text(link.createdMillis()),
                     link.maker());
@@ -94,8 +95,8 @@ final class LinkOperations {
             @Meaning("A remark for the link's creator; usually empty.")
             String note,
 
- @Meaning("Whether the URL names a loopback address, so that it does not open on other computers.")
- boolean isLocal) {
+            @Meaning("Whether the URL names a loopback address, so that it does not open on other computers.")
+            boolean isLocal) {
         @Override
         public String toString() {
             return "link " + id;
@@ -140,14 +141,22 @@ final class LinkOperations {
         });
         request.note("link", link.id());
         return new MadeLink(
-                link.id(), url, Times.text(pass.expiresMillis()), note, LOOPBACK.matcher(url).lookingAt());
+                link.id(),
+                url,
+                Times.text(pass.expiresMillis()),
+                note,
+                LOOPBACK.matcher(url).lookingAt());
     }
 
     /** A link leads to the bucket's delivery host, or to the S3 address if it has none. */
     private String url(AdminRequest request, Callers.Call call, ListedLink link) throws AdminException {
         String key = link.pass().path();
         String s3 = parts.s3Address().forSenderOf(request.signed().headers());
-        return s3.isEmpty() || parts.delivery().addresses().of(call.bucket(), call.switches()).isPresent()
+        return s3.isEmpty()
+                        || parts.delivery()
+                                .addresses()
+                                .of(call.bucket(), call.switches())
+                                .isPresent()
                 ? hosts.addressOf(call) + LinkPath.of(link.token(), key)
                 : s3 + new LinkPath.AtS3(call.bucket().qualifiedName(), link.token(), key).path();
     }
@@ -182,7 +191,8 @@ final class LinkOperations {
         return pass;
     }
 
-    private void requireListing(Callers.Call call, boolean folder, String prefix) throws AdminException, RequestException {
+    private void requireListing(Callers.Call call, boolean folder, String prefix)
+            throws AdminException, RequestException {
         if (!folder) {
             throw AdminException.invalid("only a link to a folder can have a 'listing'");
         }

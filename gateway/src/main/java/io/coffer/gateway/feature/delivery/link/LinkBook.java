@@ -109,8 +109,8 @@ public record LinkBook(Map<String, SigningKey> keys, Map<String, ListedLink> lin
                 out.writeUTF(link.secret());
                 write(link.pass(), out);
                 if (listings) {
- out.writeBoolean(link.pass().listing());
-}
+                    out.writeBoolean(link.pass().listing());
+                }
                 out.writeUTF(link.passwordHash());
                 out.writeLong(link.createdMillis());
                 out.writeUTF(link.maker());
@@ -143,8 +143,8 @@ public record LinkBook(Map<String, SigningKey> keys, Map<String, ListedLink> lin
         }
         Map<String, ListedLink> links = new HashMap<>();
         for (int left = in.readInt(); left > 0; left--) {
-            ListedLink link =
-                    new ListedLink(in.readUTF(), in.readUTF(), readPass(in, version), in.readUTF(), in.readLong(), in.readUTF());
+            ListedLink link = new ListedLink(
+                    in.readUTF(), in.readUTF(), readPass(in, version), in.readUTF(), in.readLong(), in.readUTF());
             links.put(link.id(), link);
         }
         return new LinkBook(keys, links);
@@ -152,6 +152,12 @@ public record LinkBook(Map<String, SigningKey> keys, Map<String, ListedLink> lin
 
     private static Pass readPass(DataInputStream in, int version) throws IOException {
         return new Pass(
-                in.readUTF(), in.readBoolean(), in.readLong(), in.readUTF(), in.readBoolean(), in.readBoolean(), version == WITH_LISTINGS && in.readBoolean());
+                in.readUTF(),
+                in.readBoolean(),
+                in.readLong(),
+                in.readUTF(),
+                in.readBoolean(),
+                in.readBoolean(),
+                version == WITH_LISTINGS && in.readBoolean());
     }
 }

@@ -10,7 +10,13 @@ package io.coffer.gateway.feature.delivery.link;
  * @param listing whether a request for a folder is answered with a list of its files
  */
 public record Pass(
-        String path, boolean folder, long expiresMillis, String address, boolean shared, boolean managedKeys, boolean listing) {
+        String path,
+        boolean folder,
+        long expiresMillis,
+        String address,
+        boolean shared,
+        boolean managedKeys,
+        boolean listing) {
     public Pass {
         if (folder && !path.isEmpty() && !path.endsWith("/")) {
             throw new IllegalArgumentException("a folder's prefix ends with a slash");
