@@ -2,10 +2,6 @@ package io.coffer.gateway;
 
 import static io.coffer.gateway.core.http.FrontEnd.firstOf;
 
-import io.coffer.common.chunk.ChunkException;
-import io.coffer.common.chunk.ChunkStore;
-import io.coffer.common.chunk.DiskStatus;
-import io.coffer.common.id.NodeId;
 import io.coffer.gateway.access.auth.Authenticator;
 import io.coffer.gateway.access.auth.Authorizer;
 import io.coffer.gateway.access.auth.PublicAccess;
@@ -47,7 +43,6 @@ import io.coffer.gateway.feature.website.AnonymousVisitors;
 import io.coffer.gateway.feature.website.SiteRules;
 import io.coffer.gateway.store.placement.UsableSpace;
 import java.util.List;
-import java.util.Optional;
 
 /** Wires the layer {@code api}. The constructor lists the front ends of each address in the order in which they see a request. */
 final class ApiLayer {
@@ -56,6 +51,7 @@ final class ApiLayer {
     private final StoreLayer store;
     private final AccessLayer access;
     private final FeatureLayer features;
+    private final RequestObserver observers;
 
     final RequestIds ids;
     final S3Service s3;
@@ -75,6 +71,11 @@ final class ApiLayer {
         this.store = store;
         this.access = access;
         this.features = features;
+        RequestObserver traffic = features.history.observer();
+        observers = request -> {
+            parts.observer().answered(request);
+            traffic.answered(request);
+        };
         ids = new RequestIds(parts.clock(), parts.random());
         s3 = s3();
         serving = serving();
@@ -100,7 +101,7 @@ final class ApiLayer {
     private S3Service s3() {
         KeyUses uses = access.identities.uses();
         RequestObserver observer = request -> {
-            parts.observer().answered(request);
+            observers.answered(request);
             uses.note(request.identity(), request.remote(), "s3", parts.clock().millis());
         };
         return new S3Service(
@@ -144,7 +145,7 @@ final class ApiLayer {
     private Serving serving() {
         return new Serving(
                 new Visits(
-                        new Visits.Parts(ids, parts.observer(), features.accessLogs, access.audit, parts.clock()),
+                        new Visits.Parts(ids, observers, features.accessLogs, access.audit, parts.clock()),
                         settings.s3().maxInFlight(),
                         access.shares,
                         store.buckets::tenantOf),
@@ -207,7 +208,7 @@ final class ApiLayer {
                 store.metadata,
                 store.objects,
                 store.bucketService,
-                this::disksOf,
+                store::disksOf,
                 access.accounts,
                 access.identities,
                 access.federation,
@@ -231,6 +232,9 @@ final class ApiLayer {
                         parts.sealer().sealer()),
                 features.verifier,
                 features.backups,
+                features.health,
+                features.history,
+                features.branding,
                 parts.readiness(),
                 parts.copied(),
                 parts.metrics(),
@@ -238,14 +242,5 @@ final class ApiLayer {
                 settings.version(),
                 parts.clock(),
                 parts.secrets()));
-    }
-
-    private Optional<List<DiskStatus>> disksOf(NodeId node) {
-        try {
-            Optional<ChunkStore> chunks = parts.stores().of(node);
-            return chunks.isPresent() ? Optional.of(chunks.get().disks()) : Optional.empty();
-        } catch (ChunkException e) {
-            return Optional.empty();
-        }
     }
 }

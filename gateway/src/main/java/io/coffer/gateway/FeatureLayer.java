@@ -3,11 +3,15 @@ package io.coffer.gateway;
 import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.feature.accesslog.AccessLogs;
+import io.coffer.gateway.feature.branding.StoredBranding;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.StoredObjects;
 import io.coffer.gateway.feature.delivery.StoredOwners;
 import io.coffer.gateway.feature.delivery.cache.ObjectCache;
 import io.coffer.gateway.feature.domain.Domains;
+import io.coffer.gateway.feature.health.CertificateInventory;
+import io.coffer.gateway.feature.health.ClusterHealth;
+import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -23,6 +27,9 @@ final class FeatureLayer {
     final DeliveryAccess deliveryAccess;
     final Verifier verifier;
     final BackupJobs backups;
+    final History history;
+    final ClusterHealth health;
+    final StoredBranding branding;
 
     FeatureLayer(Gateway.Settings settings, Gateway.Parts parts, StoreLayer store, AccessLayer access) {
         InstantSource clock = parts.clock();
@@ -53,5 +60,16 @@ final class FeatureLayer {
         verifier = new Verifier(
                 metadata, store.maps, parts.stores(), Ticker.SYSTEM, parts.secrets(), Verifier.Budget.DEFAULT);
         backups = new BackupJobs(parts.metadata(), parts.sealer().sealer(), clock, parts.secrets());
+        history = new History(metadata, store.maps, clock, parts.secrets());
+        health = new ClusterHealth(new ClusterHealth.Parts(
+                metadata,
+                store::disksOf,
+                store.protections.configured(),
+                parts.copied(),
+                backups,
+                new CertificateInventory(metadata, domains, parts.authority()),
+                history,
+                clock));
+        branding = new StoredBranding(metadata, clock);
     }
 }

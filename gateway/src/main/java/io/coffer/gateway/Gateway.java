@@ -34,6 +34,8 @@ import io.coffer.gateway.feature.accesslog.AccessLogs;
 import io.coffer.gateway.feature.delivery.PurgeOrders;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 import io.coffer.gateway.feature.domain.DomainWatch;
+import io.coffer.gateway.feature.health.CertificateInventory;
+import io.coffer.gateway.feature.history.ObjectCensus;
 import io.coffer.gateway.store.extent.RepairRequests;
 import io.coffer.gateway.store.extent.StandInRounds;
 import io.coffer.gateway.store.kms.RootKeys;
@@ -137,6 +139,7 @@ public final class Gateway implements Measured {
                         access.shares,
                         features.accessLogs,
                         features.cache,
+                        features.health,
                         api.s3)
                 .forEach(metrics::include);
     }
@@ -200,6 +203,10 @@ public final class Gateway implements Measured {
         access.s3Address.listensAt(port);
     }
 
+    public CertificateInventory certificates() {
+        return features.health.certificates();
+    }
+
     /** Returns the queue of backups that the admin API has requested. */
     public BackupJobs backups() {
         return features.backups;
@@ -216,6 +223,9 @@ public final class Gateway implements Measured {
         jobs.add(features.domains.watch().loadAndFollow());
         jobs.add(store.rootKeys.job());
         jobs.add(new PurgeOrders(store.metadata).job(features.cache));
+        ObjectCensus census = new ObjectCensus(store.bucketService, share);
+        jobs.addAll(List.of(
+                features.health.job(), certificates().job(self), census.job(), features.history.job(census::objects)));
         access.federation.job(share).ifPresent(jobs::add);
         // Without a root key nothing can be unwrapped, so other gateways do the rewraps.
         if (store.keys.isOffered()) {
@@ -229,6 +239,7 @@ public final class Gateway implements Measured {
                 coding.close();
                 others.close();
                 features.cache.close();
+                features.history.finish();
             }
         };
     }

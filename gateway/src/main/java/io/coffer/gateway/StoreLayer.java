@@ -1,5 +1,10 @@
 package io.coffer.gateway;
 
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.ChunkStore;
+import io.coffer.common.chunk.ChunkStores;
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.id.NodeId;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.store.extent.ChunkPlaces;
 import io.coffer.gateway.store.extent.StandInCoder;
@@ -17,6 +22,8 @@ import io.coffer.gateway.store.object.ObjectReader;
 import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.object.ObjectWriter;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
 
 /** Wires the layer {@code store}: metadata, objects, buckets and keys, without HTTP. */
 final class StoreLayer {
@@ -33,9 +40,11 @@ final class StoreLayer {
     final Protections protections;
     final KeyStore keys;
     final RootKeyWatch rootKeys;
+    private final ChunkStores stores;
 
     StoreLayer(Gateway.Settings settings, Gateway.Parts parts) {
         InstantSource clock = parts.clock();
+        stores = parts.stores();
         metadata = new MetadataService(parts.metadata(), clock, parts.random(), settings.metadataDeadline());
         maps = new ClusterMapCache(metadata, clock, parts.map());
         places = new ChunkPlaces(
@@ -51,5 +60,15 @@ final class StoreLayer {
         protections = new Protections(metadata, maps, settings.writes().defaultPolicy(), Protections.VOLUME_PATIENCE);
         keys = new KeyStore(metadata, parts.roots(), settings.encryption().region(), clock, parts.secrets());
         rootKeys = new RootKeyWatch(parts.roots(), Ticker.SYSTEM);
+    }
+
+    /** Returns the report of a node on its disks; empty if it does not answer. */
+    Optional<List<DiskStatus>> disksOf(NodeId node) {
+        try {
+            Optional<ChunkStore> chunks = stores.of(node);
+            return chunks.isPresent() ? Optional.of(chunks.get().disks()) : Optional.empty();
+        } catch (ChunkException e) {
+            return Optional.empty();
+        }
     }
 }

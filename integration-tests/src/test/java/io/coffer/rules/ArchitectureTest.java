@@ -59,6 +59,9 @@ final class ArchitectureTest {
             "minio uses s3", // Both are served at one address, and parse requests alike.
             "console uses s3", // It passes the requests of sessions to the same pipeline.
             "admin uses web", // It sends downloads as a delivery host does.
+            "health uses domain", // Alarms draw on other features.
+            "health uses durability",
+            "health uses history",
             "website uses delivery");
 
     /** What each name in the table's last column stands for: packages ({@code ..} at the end) and single classes. */

@@ -71,7 +71,7 @@ public record RepairStatus(
     }
 
     /** Whether all chunks of a slot are readable now: from a current member, or from the two disks of a move that has missed no write. */
-    private static boolean isFullyReadable(ClusterMap map, Member member) {
+    public static boolean isFullyReadable(ClusterMap map, Member member) {
         return map.answers(member.location())
                 && (member.isCurrent() || hasBothDisks(map, member) && !member.missedWrites());
     }

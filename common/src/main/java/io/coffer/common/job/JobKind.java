@@ -9,6 +9,7 @@ public enum JobKind {
     ACCESS_LOG_DELIVERY(
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Sends the lines of access logs to their target buckets."),
     ACCESS_LOG_SWEEP(Ownership.SHARE, Pause.ALLOWED, "", "Completes the log objects that a failed gateway has begun."),
+    ALARMS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the cluster for alarms, which the metrics then show."),
     BACKUP(Ownership.LEASE, Pause.REFUSED, "bytes", "Writes ordered and scheduled backups of the metadata."),
     BUCKET_PURGE(
             Ownership.LEADER,
@@ -17,6 +18,8 @@ public enum JobKind {
             "Empties and deletes the buckets that were deleted with force."),
     BUCKET_RECOVERY(Ownership.LEADER, Pause.REFUSED, "", "Finishes interrupted creations and deletions of buckets."),
     CACHE_PURGE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Applies purge requests to the delivery cache."),
+    CERTIFICATE_REPORTS(
+            Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the expiry of the certificates of a process."),
     DIRECTORY_SYNC(Ownership.SHARE, Pause.REFUSED, "", "Compares users with the LDAP directory."),
     DISK_REMOVAL(Ownership.LEADER, Pause.REFUSED, "", "Removes replaced disks from the cluster map."),
     DISK_REPORTS(Ownership.LEADER, Pause.REFUSED, "", "Records the state and free space of disks."),
@@ -25,6 +28,7 @@ public enum JobKind {
     ERASURE_CODING(Ownership.SHARE, Pause.ALLOWED, "extents", "Erasure-codes temporarily replicated extents."),
     GROUP_MEMBERSHIP(Ownership.LEADER, Pause.REFUSED, "", "Moves the members and leaders of metadata groups."),
     GROUP_VERSIONS(Ownership.LEADER, Pause.REFUSED, "", "Raises metadata groups to the cluster version."),
+    HISTORY(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the requests and the capacity of each minute."),
     IDENTITY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Follows changes to keys, users and policies."),
     JOB_REPORTS(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the status of the jobs of a process."),
     KEY_USAGE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the last use of access keys."),
@@ -45,6 +49,7 @@ public enum JobKind {
     METADATA_SPACE(
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Shrinks the metadata of a single node while a disk is full."),
     NODE_WATCH(Ownership.LEADER, Pause.REFUSED, "", "Marks nodes as up, down or lost by their heartbeats."),
+    OBJECT_COUNT(Ownership.SHARE, Pause.ALLOWED, "", "Counts the objects of all buckets for the history."),
     ORPHAN_DELETION(
             Ownership.LEADER, Pause.ALLOWED, "disks", "Deletes the orphan chunks that an operator has approved."),
     ORPHAN_SCAN(

@@ -1,6 +1,8 @@
 package io.coffer.common.job;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Refusal;
@@ -9,6 +11,8 @@ import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.value.NamedValue;
 import io.coffer.common.metadata.value.SystemGroupCalls;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -58,6 +62,18 @@ public final class JobStore<X extends Exception> {
             }
             return names.stream().map(name -> name + '\n').collect(Collectors.joining());
         });
+    }
+
+    /** The reports of the processes that are up. The node of a single-node deployment is a dataserver; the dataservers of a cluster do not report. */
+    public Map<Node, JobReport> reports(ClusterMap map) throws X {
+        boolean singleNode = map.nodes().values().stream().allMatch(node -> node.role() == Node.Role.DATASERVER);
+        Map<Node, JobReport> reports = new HashMap<>();
+        for (Node node : map.nodes().values()) {
+            if (node.state() == Node.State.UP && (singleNode || node.role() != Node.Role.DATASERVER)) {
+                reports.put(node, report(node.id()));
+            }
+        }
+        return reports;
     }
 
     public JobReport report(NodeId node) throws X {

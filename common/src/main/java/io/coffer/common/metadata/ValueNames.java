@@ -25,6 +25,9 @@ public final class ValueNames {
     public static final String JOB_PAUSES = listed("job-pauses");
     public static final String JOB_REPORT = listed("job-report/");
     public static final String JOB_CURSOR = listed("job-cursor/");
+    public static final String HISTORY = listed("history/");
+    public static final String CERTIFICATES = listed("certificates/");
+    public static final String BRANDING = listed("branding");
     public static final String PROFILES = listed("profiles");
     public static final String PROFILE = listed("profile/");
     public static final String CLUSTER_SWITCHES = listed("cluster-switches");

@@ -254,13 +254,7 @@ final class JoinedNode implements AutoCloseable {
             ChunkStores stores, Supplier<ClusterMap> map, String defaultPolicy, RootKeys rootKeys)
             throws StartException {
         return new GatewayRole.Parts(
-                stores,
-                map,
-                defaultPolicy,
-                clusterKey(),
-                rootKeys,
-                directory,
-                () -> Optional.of(identity().authority()));
+                stores, map, defaultPolicy, clusterKey(), rootKeys, directory, () -> Optional.of(identity()));
     }
 
     /** The metaservers to begin with. */

@@ -14,13 +14,17 @@ import io.coffer.gateway.core.http.HttpServer;
 import io.coffer.gateway.core.http.TlsIdentity;
 import io.coffer.gateway.core.http.TlsSource;
 import io.coffer.gateway.feature.domain.DomainWatch;
+import io.coffer.gateway.feature.health.KnownCertificate;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -84,6 +88,18 @@ public final class GatewayEndpoints {
                         gateway.sites(),
                         config,
                         parts));
+        Stream.concat(Stream.of(admin, s3), sites.stream())
+                .forEach(server -> gateway.certificates().include(() -> certificatesOf(server, gateway.domains())));
+    }
+
+    /** The certificates from files that a server presents now. Those of domains belong to the cluster, which lists them once. */
+    private static List<KnownCertificate> certificatesOf(HttpServer server, DomainWatch domains) {
+        Map<String, Instant> expiries = new HashMap<>(server.hostCertificatesExpire());
+        domains.certificates().forEach(domain -> expiries.remove(domain.label()));
+        server.certificateExpires().ifPresent(end -> expiries.put("default certificate", end));
+        return expiries.entrySet().stream()
+                .map(one -> new KnownCertificate(KnownCertificate.Kind.TLS, one.getKey(), one.getValue()))
+                .toList();
     }
 
     private static boolean hasHttps(ServerConfig.S3 config, ServerConfig.Tls tls) {

@@ -4,6 +4,7 @@ import io.coffer.common.chunk.ChunkStores;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.rpc.NodeIdentity;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.deploy.config.GatewaySettings;
 import io.coffer.deploy.config.ProgramVersion;
@@ -17,11 +18,11 @@ import io.coffer.gateway.core.http.EventLoops;
 import io.coffer.gateway.core.http.HttpServer;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
+import io.coffer.gateway.feature.health.KnownCertificate;
 import io.coffer.gateway.store.extent.MissingChunks;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.object.ObjectWriter;
 import java.io.IOException;
-import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -48,7 +49,7 @@ public final class GatewayRole {
      * @param pushedMap the cluster map as it is pushed to this process; {@link ClusterMap#EMPTY} if the gateway has to fetch it
      * @param defaultPolicy the protection scheme of buckets without a policy
      * @param home the directory for audit files and for access log lines that cannot be delivered yet
-     * @param authority the cluster's certificate authority, if it has one
+     * @param identity this node's certificate and the cluster's authority; empty in a single-node deployment
      */
     public record Parts(
             ChunkStores stores,
@@ -57,7 +58,7 @@ public final class GatewayRole {
             ClusterKey clusterKey,
             RootKeys rootKeys,
             FileSystem home,
-            Supplier<Optional<X509Certificate>> authority) {}
+            Supplier<Optional<NodeIdentity>> identity) {}
 
     /**
      * The inputs of the health checks.
@@ -99,10 +100,15 @@ public final class GatewayRole {
                         health.hasMetadataCopies(),
                         context.metrics()::scrape,
                         parts.pushedMap(),
-                        parts.authority(),
+                        () -> parts.identity().get().map(NodeIdentity::authority),
                         clock,
                         ThreadLocalRandom::current,
                         context.random()));
+        gateway.certificates()
+                .include(() -> parts.identity().get().stream()
+                        .map(identity -> new KnownCertificate(
+                                KnownCertificate.Kind.NODE, "node certificate", identity.expires()))
+                        .toList());
     }
 
     private static Gateway.Settings gatewaySettings(GatewaySettings settings, String defaultPolicy) {
@@ -148,6 +154,7 @@ public final class GatewayRole {
     /** Opens the admin endpoint without S3, and starts only the jobs that the admin API needs. */
     public HttpServer serveAdminOnly() throws IOException {
         context.resources().add(context.scheduler().start(gateway.identities().jobs()));
+        context.resources().add(context.scheduler().start(gateway.certificates().job(context.node())));
         return Endpoints.listenAdmin(
                 context,
                 settings.admin().address(),

@@ -14,6 +14,7 @@ import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -52,6 +53,8 @@ public final class AdminCommand implements Callable<Integer> {
             DeliveryCommand.class,
             KmsCommand.class,
             ListingCommands.Buckets.class,
+            BrandingCommand.class,
+            ListingCommands.Certificates.class,
             DomainCommand.class,
             ListingCommands.Regions.class,
             NodeCommand.Nodes.class,
@@ -145,12 +148,81 @@ public final class AdminCommand implements Callable<Integer> {
                     .filter(note -> !json && status.path(note).asString("").isEmpty())
                     .collect(Collectors.toSet());
             print(
-                    without(status, emptyNotes),
+                    without(json ? status : without(status, Set.of("alarms")), emptyNotes),
                     Map.of("troubledDisks", List.of("diskId", "node", "path", "state", "reason")));
+            printAlarms(status.path("alarms"));
             if (!json && !status.path("redundancy").asString("WHOLE").equals("WHOLE")) {
                 print("\nRun 'coffer admin repair status' to see whether repair needs you.");
                 print("If it has nothing to do, metadata are damaged or lack a copy: see the servers' logs.");
             }
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "health",
+            description = "Show the alarms, the failures that the cluster tolerates now, and when it will be full.",
+            mixinStandardHelpOptions = true)
+    int health() throws AdminFailure {
+        try (AdminClient client = client()) {
+            JsonNode health = client.get("health");
+            if (json) {
+                print(health);
+            } else if (health.path("capacity").isObject()) {
+                print(health.path("capacity"));
+                write('\n' + Table.of(health.path("tolerance"), List.of("domain", "present", "failures")));
+            }
+            printAlarms(health.path("alarms"));
+            if (!json && health.path("alarms").isEmpty()) {
+                print("\nThere are no alarms.");
+            }
+        }
+        return 0;
+    }
+
+    private void printAlarms(JsonNode alarms) {
+        if (!json) {
+            alarms.forEach(alarm -> print("\n%s %s: %s\n  %s\n  %s"
+                    .formatted(Stream.of("severity", "kind", "subject", "problem", "remedy")
+                            .map(name -> Table.text(name, alarm.path(name)))
+                            .toArray())));
+        }
+    }
+
+    @Command(
+            name = "history",
+            description = "Show requests, errors, bytes, latency and capacity over time.",
+            mixinStandardHelpOptions = true)
+    int history(
+            @Option(
+                            names = "--last",
+                            paramLabel = "DURATION",
+                            defaultValue = "1h",
+                            description = "The length of the range, up to 397d. Default: 1h")
+                    String last,
+            @Option(
+                            names = "--step",
+                            paramLabel = "DURATION",
+                            defaultValue = "",
+                            description = "The length of an interval. Default: 1min for up to a day, otherwise 1h")
+                    String step)
+            throws AdminFailure {
+        try (AdminClient client = client()) {
+            JsonNode history = Objects.requireNonNull(client.ask("GET", Map.of("last", last, "step", step), "history"));
+            print(
+                    history.path("points"),
+                    List.of(
+                            "time",
+                            "requests",
+                            "clientErrors",
+                            "serverErrors",
+                            "receivedBytes",
+                            "sentBytes",
+                            "p50Millis",
+                            "p99Millis",
+                            "usedBytes",
+                            "totalBytes",
+                            "objects"));
         }
         return 0;
     }

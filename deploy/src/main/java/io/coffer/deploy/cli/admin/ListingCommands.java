@@ -88,6 +88,16 @@ final class ListingCommands {
         }
     }
 
+    @Command(
+            name = "certificate",
+            description = "Certificates of endpoints, domains and nodes, with their expiry.",
+            mixinStandardHelpOptions = true)
+    static final class Certificates extends Listing {
+        Certificates() {
+            super("certificates", List.of("kind", "name", "node", "expires", "state"));
+        }
+    }
+
     @Command(name = "volume", description = "Volumes and the disks that hold them.", mixinStandardHelpOptions = true)
     static final class Volumes extends Listing {
         Volumes() {

@@ -70,7 +70,7 @@ final class Table {
         return out.toString().toUpperCase(Locale.ROOT);
     }
 
-    private static String text(String name, JsonNode value) {
+    static String text(String name, JsonNode value) {
         if (value.isArray()) {
             return names(value);
         }

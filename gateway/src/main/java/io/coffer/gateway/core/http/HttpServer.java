@@ -312,12 +312,12 @@ public final class HttpServer implements AutoCloseable, Measured {
     }
 
     /** When the certificate ends that new connections are shown; empty without TLS. */
-    Optional<Instant> certificateExpires() {
+    public Optional<Instant> certificateExpires() {
         return tls == null ? Optional.empty() : Optional.of(tls.expires());
     }
 
     /** When the certificates for host names end, by their labels. */
-    Map<String, Instant> hostCertificatesExpire() {
+    public Map<String, Instant> hostCertificatesExpire() {
         return tls == null ? Map.of() : tls.othersExpire();
     }
 

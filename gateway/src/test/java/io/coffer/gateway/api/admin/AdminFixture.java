@@ -40,11 +40,15 @@ import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
+import io.coffer.gateway.feature.branding.StoredBranding;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.PublicAddresses;
 import io.coffer.gateway.feature.delivery.StoredObjects;
 import io.coffer.gateway.feature.delivery.StoredOwners;
 import io.coffer.gateway.feature.domain.Domains;
+import io.coffer.gateway.feature.health.CertificateInventory;
+import io.coffer.gateway.feature.health.ClusterHealth;
+import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.extent.ChunkPlaces;
@@ -122,6 +126,17 @@ abstract class AdminFixture {
             null, // No admin route stores bytes.
             () -> random);
 
+    final History history = new History(metadata, new ClusterMapCache(metadata, clock), clock, new SecureRandom());
+    final ClusterHealth health = new ClusterHealth(new ClusterHealth.Parts(
+            metadata,
+            node -> this.nodesAnswer ? Optional.of(diskStatuses) : Optional.empty(),
+            "replica-3",
+            () -> copied,
+            backups,
+            new CertificateInventory(metadata, domains, () -> authority),
+            history,
+            clock));
+
     final AdminService service = new AdminService(new AdminParts(
             new RequestIds(clock, () -> random),
             new Authenticator(
@@ -175,6 +190,9 @@ abstract class AdminFixture {
                     random,
                     new Verifier.Budget(Duration.ofMinutes(1), 3)),
             backups,
+            health,
+            history,
+            new StoredBranding(metadata, clock),
             () -> notReady,
             () -> copied,
             () -> "coffer_up 1\n",

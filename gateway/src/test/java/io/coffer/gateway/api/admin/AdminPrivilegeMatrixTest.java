@@ -179,6 +179,11 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       GET kms/rewraps
             F         POST kms/rewrap
             FOR       GET status
+            FOR       GET health
+            FOR       GET history
+            FOR       GET certificates
+            -*        GET branding
+            F         PUT branding {}
             FOR       GET volumes
             FOR       GET repair
             FO        POST verify {}
@@ -255,6 +260,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
         assertThat(wrong).isEmpty();
         tried.add("GetOpenApi");
         tried.add("GetSignInMethods");
+        tried.add("GetBranding");
         assertThat(tried)
                 .containsExactlyInAnyOrderElementsOf(
                         service.routes().stream().map(Route::name).toList());

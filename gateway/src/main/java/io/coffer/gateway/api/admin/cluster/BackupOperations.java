@@ -2,7 +2,6 @@ package io.coffer.gateway.api.admin.cluster;
 
 import io.coffer.common.backup.BackupException;
 import io.coffer.common.backup.ExpiryRule;
-import io.coffer.common.backup.job.BackupHealth;
 import io.coffer.common.backup.job.BackupJob;
 import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.backup.job.BackupOrder;
@@ -82,15 +81,6 @@ final class BackupOperations {
                     schedule.keep().last(),
                     schedule.keep().days(),
                     Times.text(schedule.nextMillis()));
-        }
-    }
-
-    /** For the status, which is needed most when something is wrong: what can't be read is a problem in it, and no failure. */
-    BackupHealth health() {
-        try {
-            return jobs.health();
-        } catch (BackupException e) {
-            return new BackupHealth(0, false, String.valueOf(e.getMessage()));
         }
     }
 

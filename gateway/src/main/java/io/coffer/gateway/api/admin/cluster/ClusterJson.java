@@ -7,6 +7,7 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.cluster.JoinToken;
+import io.coffer.gateway.api.admin.monitoring.ListedAlarm;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Times;
 import java.time.Instant;
@@ -176,7 +177,8 @@ final class ClusterJson {
             @Meaning("Says that an upgrade waits to be finished; empty if none does.")
             String unfinishedUpgrade,
 
-            @Meaning("Those that aren't healthy, and why.") List<DiskOperations.ListedDisk> troubledDisks) {}
+            @Meaning("Those that aren't healthy, and why.") List<DiskOperations.ListedDisk> troubledDisks,
+            @Meaning("The most urgent come first.") List<ListedAlarm> alarms) {}
 
     static String roleName(Node.Role role) {
         return role.name().toLowerCase(Locale.ROOT);

@@ -10,43 +10,37 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.Spread;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.ClusterId;
-import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.ClusterIdReply;
 import io.coffer.common.metadata.cluster.ClusterQuery;
 import io.coffer.common.metadata.cluster.NodeCommand;
-import io.coffer.common.repair.StandInBacklog;
+import io.coffer.gateway.api.admin.monitoring.ListedAlarm;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.health.ClusterHealth;
+import io.coffer.gateway.feature.health.Findings;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
 
 /** Nodes, disks, volumes and the cluster's state in the admin interface, one method for each line of its table. Thread-safe. */
 final class ClusterOperations {
     private final AdminParts parts;
     private final DiskOperations disks;
-    private final OrphanOperations orphans;
-    private final BackupOperations backups;
     private final MetadataService metadata;
     private final InstantSource clock;
     private final long startedMillis;
 
-    ClusterOperations(AdminParts parts, DiskOperations disks, OrphanOperations orphans, BackupOperations backups) {
+    ClusterOperations(AdminParts parts, DiskOperations disks) {
         this.disks = disks;
-        this.backups = backups;
-        this.orphans = orphans;
         this.parts = parts;
         this.metadata = parts.metadata();
         this.clock = parts.clock();
@@ -186,20 +180,15 @@ final class ClusterOperations {
     // The whole
 
     ClusterJson.Status status(AdminRequest request) throws RefusedException, RequestException {
-        ClusterMap map = map();
-        ClusterIdReply identity = metadata.query(new ClusterQuery.GetClusterId());
-        ClusterId cluster = identity.cluster();
-        List<Disk> now = disks.now(map);
+        ClusterHealth.Checked checked = parts.health().survey();
+        Findings found = checked.findings().orElseThrow();
+        ClusterMap map = found.map();
+        ClusterId cluster = found.identity().cluster();
+        List<Disk> now = found.disks();
         String notReady = parts.readiness().get().orElse("");
-        BackupHealth backup = backups.health();
-        Set<GroupId> silent = metadata.silent(map.groups().keySet());
-        StandInBacklog standIns = RepairOperations.standIns(metadata, map, silent);
-        Redundancy redundancy = Redundancy.of(
-                map,
-                () -> RepairOperations.outlook(parts, map, standIns),
-                silent,
-                parts.copied().getAsBoolean(),
-                GroupSize.wanted(map, List.of(parts.protections().configured())));
+        BackupHealth backup = found.backups();
+        Redundancy redundancy =
+                Redundancy.of(map, found::repair, found.silentGroups(), found.copied(), found.groupSize());
         return new ClusterJson.Status(
                 parts.version(),
                 cluster == null ? "" : cluster.toString(),
@@ -216,23 +205,16 @@ final class ClusterOperations {
                 count(map.volumes().values(), volume -> volume.state() == Volume.State.OPEN),
                 count(map.volumes().values(), volume -> isDegraded(map, volume)),
                 Spread.crowdedVolumes(map),
-                standIns.waiting(),
-                sum(now, Disk::totalBytes),
-                sum(now, Disk::freeBytes),
-                orphans.held().bytes(),
+                found.repair().standIns().waiting(),
+                found.capacity().totalBytes(),
+                found.capacity().freeBytes(),
+                found.orphans().bytes(),
                 backup.lastMillis() == 0 ? "" : Times.text(backup.lastMillis()),
                 backup.overdue(),
                 backup.problem(),
-                identity.unfinishedUpgrade().orElse(""),
-                disks.troubled(map));
-    }
-
-    /** Of disks that have failed nothing counts: what they had is no room for anybody. */
-    private static long sum(List<Disk> disks, ToLongFunction<Disk> bytes) {
-        return disks.stream()
-                .filter(disk -> disk.state() != Disk.State.FAILED)
-                .mapToLong(bytes)
-                .sum();
+                found.identity().unfinishedUpgrade().orElse(""),
+                disks.troubled(map),
+                ListedAlarm.of(checked.alarms()));
     }
 
     private static <T> int count(Collection<T> values, java.util.function.Predicate<T> which) {

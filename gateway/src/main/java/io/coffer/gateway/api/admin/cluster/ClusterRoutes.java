@@ -22,7 +22,7 @@ public final class ClusterRoutes {
         BackupOperations backups = new BackupOperations(parts);
         OrphanOperations orphans = new OrphanOperations(parts.metadata());
         DiskOperations disks = new DiskOperations(parts.metadata(), parts.disks());
-        ClusterOperations cluster = new ClusterOperations(parts, disks, orphans, backups);
+        ClusterOperations cluster = new ClusterOperations(parts, disks);
         return Stream.of(
                         health(cluster, new RepairOperations(parts), new VerifyOperations(parts.verifier())),
                         nodes(cluster),
@@ -30,7 +30,7 @@ public final class ClusterRoutes {
                         disks(disks, orphans),
                         backups(backups),
                         jobs(new JobOperations(parts.metadata())),
-                        upgrades(new UpgradeOperations(parts.metadata(), parts.copied(), backups::health)))
+                        upgrades(new UpgradeOperations(parts.metadata(), parts.copied(), parts.health()::backups)))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -15,6 +15,7 @@ import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.health.DiskStates;
 import io.coffer.gateway.store.metadata.MetadataService;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -56,37 +57,9 @@ final class DiskOperations {
         return listed(map, true);
     }
 
-    /**
-     * The disks as they are now. The map says that, but in a store of one process, where the disk that is full may be that of the metadata too: then they
-     * have no room for the news, and the process is asked itself.
-     */
-    List<Disk> now(ClusterMap map) {
-        List<Disk> known = List.copyOf(map.disks().values());
-        if (map.nodes().size() != 1) {
-            return known;
-        }
-        Map<DiskId, DiskStatus> told = new HashMap<>();
-        ask(map, map.nodes().keySet().iterator().next())
-                .ifPresent(disks -> disks.forEach(status -> told.put(status.disk(), status)));
-        return known.stream()
-                .map(disk -> {
-                    DiskStatus status = told.get(disk.id());
-                    return status == null
-                            ? disk
-                            : new Disk(
-                                    disk.id(),
-                                    disk.node(),
-                                    disk.path(),
-                                    status.state(),
-                                    status.totalBytes(),
-                                    status.freeBytes());
-                })
-                .toList();
-    }
-
     private List<ListedDisk> listed(ClusterMap map, boolean troubledOnly) {
         Map<NodeId, Optional<List<DiskStatus>>> told = new HashMap<>();
-        return now(map).stream()
+        return DiskStates.now(map, node -> ask(map, node)).stream()
                 .filter(disk -> !troubledOnly || disk.state() != Disk.State.HEALTHY)
                 .sorted(Comparator.comparing((Disk disk) -> ClusterJson.name(map, disk.node()))
                         .thenComparing(Disk::path)
@@ -99,7 +72,7 @@ final class DiskOperations {
                         disk.state().name(),
                         disk.state() == Disk.State.HEALTHY
                                 ? ""
-                                : reason(disk, told.computeIfAbsent(disk.node(), node -> ask(map, node))),
+                                : DiskStates.reason(disk, told.computeIfAbsent(disk.node(), node -> ask(map, node))),
                         disk.totalBytes(),
                         disk.freeBytes()))
                 .toList();
@@ -108,27 +81,6 @@ final class DiskOperations {
     private Optional<List<DiskStatus>> ask(ClusterMap map, NodeId id) {
         Node node = map.nodes().get(id);
         return node == null || node.state() != Node.State.UP ? Optional.empty() : statuses.apply(id);
-    }
-
-    private static String reason(Disk disk, Optional<List<DiskStatus>> told) {
-        if (disk.path().isEmpty()) {
-            return "called lost by an operator; goes when no volume uses it any more";
-        }
-        if (disk.isPlaceholder()) {
-            return "keeps an empty path from becoming a disk after an adoption; call it lost to allow that";
-        }
-        if (told.isEmpty()) {
-            return "its node doesn't answer";
-        }
-        for (DiskStatus status : told.get()) {
-            if (status.disk().equals(disk.id())) {
-                return status.reason();
-            }
-            if (status.path().equals(disk.path())) {
-                return "replaced by disk " + status.disk();
-            }
-        }
-        return "not at its path: not mounted, hanging, or it couldn't be opened; see the log of its node";
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.coffer.gateway.api.admin.cluster;
 
-import io.coffer.common.cluster.Node;
 import io.coffer.common.job.Job;
 import io.coffer.common.job.JobKind;
 import io.coffer.common.job.JobReport;
@@ -15,7 +14,6 @@ import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.MetadataService;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -134,19 +132,11 @@ final class JobOperations {
                 .toList();
     }
 
-    /** The node of a single-node deployment is on the map as a dataserver. The dataservers of a cluster do not report. */
     private List<NodeReport> reports() throws RefusedException, RequestException {
-        Collection<Node> all =
-                metadata.query(new ClusterQuery.GetClusterMap()).map().nodes().values();
-        boolean singleNode = all.stream().allMatch(node -> node.role() == Node.Role.DATASERVER);
-        List<NodeReport> reports = new ArrayList<>();
-        for (Node node : all) {
-            if (node.state() == Node.State.UP && (singleNode || node.role() != Node.Role.DATASERVER)) {
-                reports.add(new NodeReport(node.label(), store.report(node.id())));
-            }
-        }
-        reports.sort(Comparator.comparing(NodeReport::node));
-        return reports;
+        return store.reports(metadata.query(new ClusterQuery.GetClusterMap()).map()).entrySet().stream()
+                .map(one -> new NodeReport(one.getKey().label(), one.getValue()))
+                .sorted(Comparator.comparing(NodeReport::node))
+                .toList();
     }
 
     private static ListedJob describe(JobKind kind, List<NodeReport> reports, boolean paused, String unreported) {

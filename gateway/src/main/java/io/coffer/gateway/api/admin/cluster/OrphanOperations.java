@@ -52,7 +52,7 @@ final class OrphanOperations {
         }
     }
 
-    HeldOrphans held() throws RequestException {
+    private HeldOrphans held() throws RequestException {
         return orphans.read().value();
     }
 

@@ -47,7 +47,7 @@ public enum Redundancy {
     /**
      * The health of the objects' chunks. {@link #WHOLE} promises that every object tolerates as many failures as its policy says.
      *
-     * @param repair knows of damaged chunks and stand-ins; it is asked only if the map shows no fault, because a silent node delays the answer
+     * @param repair knows of damaged chunks and stand-ins; it is asked only if the map shows no fault
      */
     public static Redundancy ofData(ClusterMap map, Supplier<RepairOutlook> repair) {
         RepairStatus status = RepairStatus.of(map);

@@ -16,7 +16,10 @@ import io.coffer.gateway.access.settings.ProfileChanges;
 import io.coffer.gateway.core.audit.AuditLog;
 import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.switches.SwitchSource;
+import io.coffer.gateway.feature.branding.StoredBranding;
 import io.coffer.gateway.feature.domain.Domains;
+import io.coffer.gateway.feature.health.ClusterHealth;
+import io.coffer.gateway.feature.history.History;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.kms.KeyStore;
@@ -67,6 +70,9 @@ public record AdminParts(
         DeliveryParts delivery,
         Verifier verifier,
         BackupJobs backups,
+        ClusterHealth health,
+        History history,
+        StoredBranding branding,
         Supplier<Optional<String>> readiness,
         BooleanSupplier copied,
         Supplier<String> metrics,

@@ -1,0 +1,36 @@
+package io.coffer.gateway.api.admin.monitoring;
+
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.feature.health.Alarm;
+import io.coffer.gateway.feature.health.AlarmKind;
+import java.util.List;
+import java.util.Objects;
+
+/** An alarm in the admin API. */
+public record ListedAlarm(
+        AlarmKind kind,
+        AlarmKind.Severity severity,
+
+        @Meaning("The affected part, such as a disk with its host.")
+        String subject,
+
+        @Meaning("A sentence that says what is wrong.") String problem,
+        @Meaning("A sentence that says what to do.") String remedy,
+
+        @Meaning("Empty unless it concerns one node or disk.")
+        String nodeId,
+
+        @Meaning("Empty unless it concerns one disk.") String diskId) {
+    public static List<ListedAlarm> of(List<Alarm> alarms) {
+        return alarms.stream()
+                .map(alarm -> new ListedAlarm(
+                        alarm.kind(),
+                        alarm.kind().severity(),
+                        alarm.subject(),
+                        alarm.problem(),
+                        alarm.remedy(),
+                        Objects.toString(alarm.node(), ""),
+                        Objects.toString(alarm.disk(), "")))
+                .toList();
+    }
+}

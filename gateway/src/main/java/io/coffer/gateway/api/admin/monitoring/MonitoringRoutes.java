@@ -1,0 +1,65 @@
+package io.coffer.gateway.api.admin.monitoring;
+
+import static io.coffer.gateway.api.admin.route.Access.FULL;
+import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
+import static io.coffer.gateway.api.admin.route.Access.UNSIGNED;
+import static io.coffer.gateway.api.admin.route.Route.route;
+
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.feature.branding.Branding;
+import java.util.List;
+
+/** The routes for alarms, the history, certificates and branding. */
+public final class MonitoringRoutes {
+    private MonitoringRoutes() {}
+
+    public static List<Route> of(AdminParts parts) {
+        HealthOperations health = new HealthOperations(parts);
+        HistoryOperations history = new HistoryOperations(parts.history());
+        BrandingOperations branding = new BrandingOperations(parts.branding());
+        return List.of(
+                route(
+                                "GetHealth",
+                                "GET health",
+                                READ_ONLY,
+                                "Shows the alarms, the failures that the cluster tolerates now, and its capacity with a forecast.")
+                        .answers(HealthOperations.HealthReport.class, health::show),
+                route(
+                                "GetHistory",
+                                "GET history",
+                                READ_ONLY,
+                                "Shows requests, errors, bytes, latency and capacity over time.")
+                        .query(
+                                Field.text("last", "The length of the range, which ends now, up to 397d. Default: 1h."),
+                                Field.text(
+                                        "step",
+                                        "The length of an interval: whole minutes for a range of up to a day, otherwise whole hours. Default: the shortest."))
+                        .answers(HistoryOperations.HistoryRange.class, history::show),
+                route(
+                                "ListCertificates",
+                                "GET certificates",
+                                READ_ONLY,
+                                "Lists the known certificates by their expiry.")
+                        .lists(HealthOperations.ListedCertificate.class, health::certificates),
+                route(
+                                "GetBranding",
+                                "GET branding",
+                                UNSIGNED,
+                                "Shows the product name, accent colour and logo of the console.")
+                        .answers(Branding.class, branding::show),
+                route(
+                                "PutBranding",
+                                "PUT branding",
+                                FULL,
+                                "Replaces the branding of the console. An omitted or empty field stands for the default.")
+                        .body(
+                                Field.name("name", "The product name, of at most 40 characters."),
+                                Field.name("accent", "A colour such as #0b7285."),
+                                Field.text(
+                                        "logo",
+                                        "A PNG, JPEG, WebP or SVG image of at most 44 KiB, as a data URL in Base64."))
+                        .does(branding::replace));
+    }
+}

@@ -1,0 +1,5 @@
+/** The admin routes for alarms, the history, certificates and the console's branding. */
+@NullMarked
+package io.coffer.gateway.api.admin.monitoring;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,92 @@
+package io.coffer.gateway.feature.durability;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Exposure;
+import io.coffer.common.cluster.FailureDomain;
+import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.MetadataGroup;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.RepairStatus;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * How many more failure domains of one level may fail now, whichever they are, while everything stays readable. Unlike {@link Losses}, it
+ * counts only the copies that are complete and reachable at present.
+ *
+ * @param present the domains that have working disks
+ */
+public record Tolerance(FailureDomain level, int present, int failures) {
+    private static final List<FailureDomain> LEVELS =
+            List.of(FailureDomain.DISK, FailureDomain.HOST, FailureDomain.RACK, FailureDomain.SITE);
+
+    /**
+     * Covers disks and hosts, and racks and sites if the cluster has several.
+     *
+     * @param copied whether every directory of a single-node deployment has a copy of the metadata
+     * @param damaged whether single chunks await repair; their volumes are unknown, so every volume counts with one member less
+     */
+    public static List<Tolerance> of(ClusterMap map, boolean copied, boolean damaged) {
+        FailureDomains domains = new FailureDomains(map);
+        List<Disk> working = map.disks().values().stream()
+                .filter(disk -> disk.isInUse(map.nodes().get(disk.node())))
+                .toList();
+        List<Tolerance> all = new ArrayList<>();
+        for (FailureDomain level : LEVELS) {
+            Function<DiskId, Integer> domain = disk -> domains.domain(level, disk);
+            if (level.compareTo(FailureDomain.HOST) < 0
+                    && map.disks().keySet().stream().map(domain).distinct().count() < 2) {
+                continue;
+            }
+            List<Quorum> quorums = new ArrayList<>();
+            map.volumes().values().forEach(volume -> quorums.add(ofVolume(map, volume, domain, damaged ? 1 : 0)));
+            map.groups().values().forEach(group -> quorums.add(ofGroup(map, group, level)));
+            if (map.groups().isEmpty()) {
+                quorums.add(ofCopies(map, working, domain, copied));
+            }
+            int present =
+                    (int) working.stream().map(Disk::id).map(domain).distinct().count();
+            all.add(new Tolerance(level, present, Quorum.borneByAll(quorums)));
+        }
+        return all;
+    }
+
+    /** A moving member needs both of its disks, so it counts in the domains of both. */
+    private static Quorum ofVolume(ClusterMap map, Volume volume, Function<DiskId, Integer> domain, int damaged) {
+        Map<Object, Integer> members = new HashMap<>();
+        volume.members().stream()
+                .filter(member -> RepairStatus.isFullyReadable(map, member))
+                .flatMap(member -> Stream.concat(Stream.of(member.location()), Stream.ofNullable(member.previous()))
+                        .map(location -> domain.apply(location.disk()))
+                        .distinct())
+                .forEach(one -> members.merge(one, 1, Integer::sum));
+        return new Quorum(members, Exposure.of(map, volume).spare() - damaged);
+    }
+
+    private static Quorum ofGroup(ClusterMap map, MetadataGroup group, FailureDomain level) {
+        List<String> voters = group.members().stream()
+                .filter(id -> !group.behind().contains(id))
+                .flatMap(id -> Stream.ofNullable(map.nodes().get(id)))
+                .filter(node -> node.state() == Node.State.UP)
+                .map(node -> FailureDomains.name(level, node))
+                .toList();
+        return Quorum.of(voters, group.members().size() / 2 + 1);
+    }
+
+    /** Missing copies of the metadata are attributed to the disks that are not healthy, or to any one disk if all are healthy. */
+    private static Quorum ofCopies(
+            ClusterMap map, List<Disk> working, Function<DiskId, Integer> domain, boolean copied) {
+        List<Integer> copies = working.stream()
+                .filter(disk -> copied || disk.state() == Disk.State.HEALTHY)
+                .map(disk -> domain.apply(disk.id()))
+                .toList();
+        return Quorum.of(copies, !copied && copies.size() == map.disks().size() ? 2 : 1);
+    }
+}

@@ -1,0 +1,53 @@
+package io.coffer.gateway.feature.health;
+
+/**
+ * All alarms, in the order in which those of one severity are shown: causes before their effects. The names appear in the admin API and in
+ * metrics, so they never change.
+ */
+public enum AlarmKind {
+    METADATA_UNREACHABLE(Severity.CRITICAL),
+    VOLUMES_UNAVAILABLE(Severity.CRITICAL),
+    VOLUMES_AT_RISK(Severity.CRITICAL),
+    DISK_FULL(Severity.CRITICAL),
+    ROOT_KEY_UNUSABLE(Severity.CRITICAL),
+    CERTIFICATE_EXPIRED(Severity.CRITICAL),
+    NODE_DOWN(Severity.WARNING),
+    DISK_FAILED(Severity.WARNING),
+    DISK_MISSING(Severity.WARNING),
+    DISK_READ_ONLY(Severity.WARNING),
+    REPAIR_BLOCKED(Severity.WARNING),
+    VOLUMES_DEGRADED(Severity.WARNING),
+    CHUNKS_AWAIT_REPAIR(Severity.WARNING),
+    METADATA_DEGRADED(Severity.WARNING),
+    VOLUMES_CROWDED(Severity.WARNING),
+    DISK_NEARLY_FULL(Severity.WARNING),
+    STORE_FULL_SOON(Severity.WARNING),
+    BACKUP_OVERDUE(Severity.WARNING),
+    BACKUP_FAILED(Severity.WARNING),
+    ORPHANS_HELD(Severity.WARNING),
+    CERTIFICATE_EXPIRING(Severity.WARNING),
+    JOB_FAILING(Severity.WARNING),
+    UPGRADE_UNFINISHED(Severity.WARNING);
+
+    /** How urgent an alarm is. */
+    public enum Severity {
+        /** Requests fail now, or the next failure may lose data. */
+        CRITICAL,
+        /** The store works, but needs attention. */
+        WARNING
+    }
+
+    private final Severity severity;
+
+    AlarmKind(Severity severity) {
+        this.severity = severity;
+    }
+
+    public Severity severity() {
+        return severity;
+    }
+
+    Alarm of(String subject, String problem, String remedy) {
+        return new Alarm(this, subject, problem, remedy, null, null);
+    }
+}

@@ -1,0 +1,46 @@
+package io.coffer.gateway.feature.health;
+
+import io.coffer.common.cluster.Disk;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The space of the disks that have not failed, and its forecast.
+ *
+ * @param usableBytes the size of the large objects that still fit under the configured protection
+ * @param growthPerDay of the used bytes; empty while the history is too short
+ * @param fullMillis when the disks will be full at that rate; 0 if not within ten years
+ */
+public record Capacity(
+        long totalBytes,
+        long freeBytes,
+        long usableBytes,
+        Optional<Disk> fullest,
+        OptionalLong growthPerDay,
+        long fullMillis) {
+    private static final double HORIZON_DAYS = 3650;
+
+    static Capacity of(List<Disk> all, long usableBytes, OptionalLong growthPerDay, long nowMillis) {
+        List<Disk> disks =
+                all.stream().filter(disk -> disk.state() != Disk.State.FAILED).toList();
+        long free = disks.stream().mapToLong(Disk::freeBytes).sum();
+        double days = growthPerDay.orElse(0) > 0 ? (double) free / growthPerDay.getAsLong() : HORIZON_DAYS;
+        return new Capacity(
+                disks.stream().mapToLong(Disk::totalBytes).sum(),
+                free,
+                usableBytes,
+                disks.stream().max(Comparator.comparingDouble(Capacity::fill)),
+                growthPerDay,
+                days < HORIZON_DAYS
+                        ? nowMillis + Math.round(days * Duration.ofDays(1).toMillis())
+                        : 0);
+    }
+
+    /** The used share of a disk, from 0 to 1. */
+    public static double fill(Disk disk) {
+        return disk.totalBytes() == 0 ? 0 : 1 - (double) disk.freeBytes() / disk.totalBytes();
+    }
+}

@@ -1,0 +1,163 @@
+package io.coffer.gateway.feature.health;
+
+import io.coffer.common.backup.BackupException;
+import io.coffer.common.backup.job.BackupHealth;
+import io.coffer.common.backup.job.BackupJobs;
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.GroupSize;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.JobStore;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.common.metric.Measured;
+import io.coffer.common.metric.MetricSet;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.history.History;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.placement.UsableSpace;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The only source of alarms. Requests survey the cluster themselves; metrics show the last survey, so a scrape never waits. Thread-safe. */
+public final class ClusterHealth implements Measured {
+    private static final Duration INTERVAL = Duration.ofSeconds(20);
+    private static final List<Alarm> UNREACHABLE = List.of(RedundancyAlarms.unreachable("the system group"));
+
+    private final MetricSet metrics = new MetricSet();
+    private final Parts parts;
+    private final MetadataService metadata;
+    private final JobStore<RequestException> jobs;
+    private final NamedValue<HeldOrphans, RequestException> orphans;
+
+    /** Null before the first survey. */
+    private volatile @Nullable List<Alarm> latest;
+
+    /**
+     * The sources of a survey.
+     *
+     * @param disks the report of a node on its disks; empty if it does not answer
+     * @param policy the configured protection scheme
+     * @param copied see {@link Findings}
+     */
+    public record Parts(
+            MetadataService metadata,
+            Function<NodeId, Optional<List<DiskStatus>>> disks,
+            String policy,
+            BooleanSupplier copied,
+            BackupJobs backups,
+            CertificateInventory certificates,
+            History history,
+            InstantSource clock) {}
+
+    /** @param findings empty if the metadata cannot be reached */
+    public record Checked(List<Alarm> alarms, Optional<Findings> findings) {}
+
+    public ClusterHealth(Parts parts) {
+        this.parts = parts;
+        this.metadata = parts.metadata();
+        this.jobs = new JobStore<>(metadata);
+        this.orphans = new NamedValue<>(
+                metadata, ValueNames.HELD_ORPHANS, HeldOrphans.NONE, HeldOrphans::decode, HeldOrphans::encode);
+        for (AlarmKind kind : AlarmKind.values()) {
+            metrics.labelled(
+                            "kind",
+                            kind.name().toLowerCase(Locale.ROOT),
+                            "severity",
+                            kind.severity().name().toLowerCase(Locale.ROOT))
+                    .gauge(
+                            "coffer.alarms",
+                            "Active alarms of the whole cluster; NaN before the first check",
+                            () -> count(kind));
+        }
+    }
+
+    private double count(AlarmKind kind) {
+        List<Alarm> alarms = latest;
+        return alarms == null
+                ? Double.NaN
+                : (double) alarms.stream().filter(alarm -> alarm.kind() == kind).count();
+    }
+
+    public Job job() {
+        return Job.every(JobKind.ALARMS, INTERVAL, this::check)
+                .firstAfter(Duration.ofSeconds(2))
+                .abandonedAfter(Duration.ZERO);
+    }
+
+    /** Surveys the cluster. Unreachable metadata are an alarm, not a failure. */
+    public Checked check() throws RefusedException {
+        try {
+            if (metadata.silent(List.of(GroupId.SYSTEM)).isEmpty()) {
+                return survey();
+            }
+        } catch (RequestException _) {
+            // The system group has stopped answering during the survey.
+        }
+        latest = UNREACHABLE;
+        return new Checked(UNREACHABLE, Optional.empty());
+    }
+
+    /** Surveys the cluster, and fails if the system group does not answer within the deadline. */
+    public Checked survey() throws RefusedException, RequestException {
+        ClusterMap map = metadata.query(new ClusterQuery.GetClusterMap()).map();
+        Set<GroupId> silent = metadata.silent(map.groups().keySet());
+        RepairSurvey dataservers = RepairSurvey.ask(map, parts.disks());
+        List<Disk> disks = DiskStates.now(map, dataservers::of);
+        long now = parts.clock().millis();
+        Findings findings = new Findings(
+                now,
+                map,
+                metadata.query(new ClusterQuery.GetClusterId()),
+                disks,
+                dataservers,
+                dataservers.outlook(map, RepairSurvey.standIns(metadata, map, silent)),
+                silent,
+                GroupSize.wanted(map, List.of(parts.policy())),
+                parts.copied().getAsBoolean(),
+                backups(),
+                orphans.read().value(),
+                jobs.reports(map),
+                parts.certificates().all(map),
+                Capacity.of(
+                        disks,
+                        UsableSpace.of(map, parts.policy()).free(),
+                        parts.history().growthPerDay(),
+                        now));
+        List<Alarm> alarms = findings.alarms();
+        latest = alarms;
+        return new Checked(alarms, Optional.of(findings));
+    }
+
+    /** Unreadable notes are a problem of the backups, and must not hide the rest of the survey. */
+    public BackupHealth backups() {
+        try {
+            return parts.backups().health();
+        } catch (BackupException e) {
+            return new BackupHealth(0, false, String.valueOf(e.getMessage()));
+        }
+    }
+
+    public CertificateInventory certificates() {
+        return parts.certificates();
+    }
+
+    @Override
+    public MetricSet metrics() {
+        return metrics;
+    }
+}

@@ -1,0 +1,51 @@
+package io.coffer.gateway.feature.health;
+
+import io.coffer.common.backup.job.BackupHealth;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.job.JobReport;
+import io.coffer.common.metadata.cluster.ClusterIdReply;
+import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.repair.RepairOutlook;
+import io.coffer.gateway.feature.durability.Tolerance;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The state of the cluster at one time. Alarms are a function of it alone.
+ *
+ * @param silentGroups the metadata groups that do not answer
+ * @param groupSize the members that a metadata group should have if there are enough metaservers
+ * @param copied whether every directory of a single-node deployment has a copy of the metadata; true in a cluster
+ */
+public record Findings(
+        long millis,
+        ClusterMap map,
+        ClusterIdReply identity,
+        List<Disk> disks,
+        RepairSurvey dataservers,
+        RepairOutlook repair,
+        Set<GroupId> silentGroups,
+        int groupSize,
+        boolean copied,
+        BackupHealth backups,
+        HeldOrphans orphans,
+        Map<Node, JobReport> jobs,
+        List<KnownCertificate> certificates,
+        Capacity capacity) {
+    /** The most urgent come first. */
+    public List<Alarm> alarms() {
+        return Stream.of(HardwareAlarms.of(this), RedundancyAlarms.of(this), UpkeepAlarms.of(this))
+                .flatMap(List::stream)
+                .sorted(Alarm.MOST_URGENT_FIRST)
+                .toList();
+    }
+
+    public List<Tolerance> tolerance() {
+        return Tolerance.of(map, copied, repair.waitingChunks() > 0);
+    }
+}

@@ -1,0 +1,110 @@
+package io.coffer.gateway.feature.health;
+
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Node;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The alarms about nodes, disks and their space. */
+final class HardwareAlarms {
+    private static final double NEARLY_FULL = 0.9;
+    private static final Duration FULL_SOON = Duration.ofDays(30);
+    private static final String MAKE_ROOM = "Add disks or delete data.";
+
+    private final Findings found;
+    private final List<Alarm> alarms = new ArrayList<>();
+
+    private HardwareAlarms(Findings found) {
+        this.found = found;
+    }
+
+    static List<Alarm> of(Findings found) {
+        HardwareAlarms rules = new HardwareAlarms(found);
+        found.map().nodes().values().forEach(rules::node);
+        found.disks().forEach(rules::disk);
+        rules.fullestDisk();
+        rules.forecast();
+        return rules.alarms;
+    }
+
+    private void node(Node node) {
+        if (node.state() == Node.State.UP) {
+            return;
+        }
+        String role = node.role().name().toLowerCase(Locale.ROOT);
+        boolean lost = node.state() == Node.State.LOST;
+        String problem = "The " + role + (lost ? " does not respond and counts as lost." : " does not respond.");
+        String otherwise = node.role() == Node.Role.DATASERVER && !lost
+                ? "mark it as lost, so that its data are rebuilt now."
+                : "remove it from the cluster.";
+        alarms.add(AlarmKind.NODE_DOWN
+                .of(Wording.of(node), problem, "Start it again. If it will not return, " + otherwise)
+                .at(node));
+    }
+
+    private void disk(Disk disk) {
+        // A disk without a path was declared lost, and needs nothing more from the operator.
+        if (disk.state() == Disk.State.HEALTHY || disk.path().isEmpty()) {
+            return;
+        }
+        Optional<List<DiskStatus>> told = found.dataservers().of(disk.node());
+        String cause = DiskStates.reason(disk, told);
+        String because = cause.isEmpty() ? "." : " (" + cause + ").";
+        boolean absent = told.isPresent()
+                && told.get().stream().noneMatch(status -> status.disk().equals(disk.id()));
+        if (disk.isFull()) {
+            add(AlarmKind.DISK_FULL, disk, "The disk is full and accepts no writes.", MAKE_ROOM);
+        } else if (disk.state() == Disk.State.READ_ONLY) {
+            add(
+                    AlarmKind.DISK_READ_ONLY,
+                    disk,
+                    "The disk accepts no writes" + because,
+                    "Check its file system, and mount it for writing.");
+        } else if (absent) {
+            add(
+                    AlarmKind.DISK_MISSING,
+                    disk,
+                    "The disk is missing" + because,
+                    "Mount it again, or mount a new disk at its path and declare the old one lost.");
+        } else {
+            add(
+                    AlarmKind.DISK_FAILED,
+                    disk,
+                    "The disk has failed" + because,
+                    "Mount a new disk at its path, and declare the old one lost.");
+        }
+    }
+
+    /** Disks fill together, so one alarm names the fullest and counts the others. */
+    private void fullestDisk() {
+        List<Disk> disks = found.disks().stream()
+                .filter(disk -> disk.state() == Disk.State.HEALTHY && Capacity.fill(disk) >= NEARLY_FULL)
+                .sorted(Comparator.comparingDouble(Capacity::fill).reversed())
+                .toList();
+        if (!disks.isEmpty()) {
+            Disk worst = disks.getFirst();
+            String problem = "The disk is %d%% full, with %s free."
+                    .formatted(Math.round(100 * Capacity.fill(worst)), Wording.size(worst.freeBytes()));
+            String others = disks.size() == 1 ? "" : " It is the fullest of " + disks.size() + " nearly full disks.";
+            add(AlarmKind.DISK_NEARLY_FULL, worst, problem + others, MAKE_ROOM);
+        }
+    }
+
+    private void forecast() {
+        Capacity capacity = found.capacity();
+        if (capacity.fullMillis() != 0 && capacity.fullMillis() - found.millis() < FULL_SOON.toMillis()) {
+            String problem = "The data grow by %s a day, which fills the disks around %s."
+                    .formatted(Wording.size(capacity.growthPerDay().orElse(0)), Wording.day(capacity.fullMillis()));
+            alarms.add(AlarmKind.STORE_FULL_SOON.of("all disks", problem, MAKE_ROOM));
+        }
+    }
+
+    private void add(AlarmKind kind, Disk disk, String problem, String remedy) {
+        alarms.add(kind.of(Wording.of(found.map(), disk), problem, remedy).at(disk));
+    }
+}

@@ -1,0 +1,108 @@
+package io.coffer.gateway.feature.health;
+
+import io.coffer.common.backup.job.BackupHealth;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.job.JobKind;
+import io.coffer.common.job.JobReport;
+import io.coffer.common.job.JobStatus;
+import io.coffer.common.metadata.cluster.HeldOrphans;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The alarms about backups, orphans, certificates, jobs and upgrades. */
+final class UpkeepAlarms {
+    private final Findings found;
+    private final List<Alarm> alarms = new ArrayList<>();
+
+    private UpkeepAlarms(Findings found) {
+        this.found = found;
+    }
+
+    static List<Alarm> of(Findings found) {
+        UpkeepAlarms rules = new UpkeepAlarms(found);
+        rules.backups();
+        rules.orphans();
+        found.certificates().forEach(rules::certificate);
+        found.jobs().forEach(rules::jobs);
+        rules.upgrade();
+        return rules.alarms;
+    }
+
+    private void backups() {
+        BackupHealth backups = found.backups();
+        if (!backups.problem().isEmpty()) {
+            AlarmKind kind = backups.overdue() ? AlarmKind.BACKUP_OVERDUE : AlarmKind.BACKUP_FAILED;
+            alarms.add(kind.of(
+                    "metadata backup",
+                    Wording.sentence(backups.problem()),
+                    "Check the backup target and the schedule, and create a backup."));
+        }
+    }
+
+    private void orphans() {
+        for (HeldOrphans.Item item : found.orphans().items()) {
+            Disk disk = found.map().disks().get(item.disk());
+            if (disk != null && !item.allowed()) {
+                String problem = "The disk holds %s of chunks that the metadata do not know."
+                        .formatted(Wording.size(item.bytes()));
+                String remedy = item.reason() == HeldOrphans.Reason.OLDER
+                        ? "Restore the metadata that belong to them, because they are older than the present metadata."
+                        : "Make sure that the metadata are not outdated, and then delete the orphans.";
+                alarms.add(AlarmKind.ORPHANS_HELD
+                        .of(Wording.of(found.map(), disk), problem, remedy)
+                        .at(disk));
+            }
+        }
+    }
+
+    private void certificate(KnownCertificate certificate) {
+        String subject = certificate.name() + (certificate.node().isEmpty() ? "" : " on " + certificate.node());
+        String day = Wording.day(certificate.expiresMillis());
+        String remedy = switch (certificate.kind()) {
+            case TLS ->
+                "Replace its files, which are read again within seconds. A restart renews a self-signed certificate.";
+            case DOMAIN -> "Give the domain a new certificate with 'coffer admin domain set-certificate'.";
+            case NODE -> "Check the node's log and clock, because its automatic renewal has failed.";
+            case AUTHORITY -> "Plan the move to a new cluster, because nodes cannot connect without a valid authority.";
+        };
+        switch (certificate.stateAt(found.millis())) {
+            case EXPIRED ->
+                alarms.add(
+                        AlarmKind.CERTIFICATE_EXPIRED.of(subject, "The certificate expired on " + day + ".", remedy));
+            case EXPIRING ->
+                alarms.add(
+                        AlarmKind.CERTIFICATE_EXPIRING.of(subject, "The certificate expires on " + day + ".", remedy));
+            case VALID -> {}
+        }
+    }
+
+    private void jobs(Node node, JobReport report) {
+        for (JobStatus job : report.jobs()) {
+            if (job.state() == JobStatus.State.FAILING) {
+                alarms.add(failing(job, Wording.of(node)).at(node));
+            }
+        }
+    }
+
+    private static Alarm failing(JobStatus job, String node) {
+        return job.kind() == JobKind.ROOT_KEY_WATCH
+                ? AlarmKind.ROOT_KEY_UNUSABLE.of(
+                        node,
+                        "A root key cannot be used, so encrypted objects will be unreadable after a restart.",
+                        "Restore the access to Vault or renew its token, and do not restart the process until then.")
+                : AlarmKind.JOB_FAILING.of(
+                        job.kind().label() + " on " + node,
+                        Wording.sentence("the last step failed: " + job.lastError()),
+                        "Remove the cause, which the node's log describes. The job is retried automatically.");
+    }
+
+    private void upgrade() {
+        if (found.identity().unfinishedUpgrade().isPresent()) {
+            alarms.add(AlarmKind.UPGRADE_UNFINISHED.of(
+                    "cluster version " + found.identity().version(),
+                    "The upgrade is unfinished, and new features wait for it.",
+                    "Finish the upgrade once all nodes run the new release."));
+        }
+    }
+}

@@ -1,0 +1,284 @@
+package io.coffer.gateway.api.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.backup.job.BackupOrder;
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.MetadataGroup;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.RepairReport;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.ValueNames;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.gateway.feature.health.Alarm;
+import io.coffer.gateway.feature.health.AlarmKind;
+import io.coffer.gateway.feature.health.CertificateInventory;
+import io.coffer.gateway.feature.health.KnownCertificate;
+import io.coffer.metaserver.memory.Interceptor;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** Each kind of alarm, and the fault tolerance, in a cluster of three hosts with one volume of three copies. */
+final class AlarmsTest extends AdminFixture {
+    private static final NodeId GATEWAY = node(9);
+
+    private final List<Node> nodes = new ArrayList<>();
+    private final List<Disk> disks = new ArrayList<>();
+    private final List<Member> members = new ArrayList<>();
+    private final List<MetadataGroup> groups = new ArrayList<>();
+
+    private static NodeId node(int number) {
+        return new NodeId(new UUID(0, number));
+    }
+
+    private static DiskId disk(int number) {
+        return new DiskId(new UUID(1, number));
+    }
+
+    @BeforeEach
+    void describeTheCluster() {
+        for (int i = 0; i < 3; i++) {
+            nodes.add(
+                    new Node(node(i), Node.Role.DATASERVER, "data-" + i, "s/r/h" + i, "h:1", "", Node.State.UP, false));
+            disks.add(new Disk(disk(i), node(i), "/mnt/" + i, Disk.State.HEALTHY, 1000, 900));
+            members.add(new Member(node(i), disk(i)));
+        }
+        nodes.add(new Node(GATEWAY, Node.Role.GATEWAY, "gateway", "s/r/h0", "h:1", "", Node.State.UP, false));
+    }
+
+    private void finishTheUpgrade() {
+        if (group.version(GroupId.SYSTEM) < KnownVersions.OWN.newest()) {
+            group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.OWN.newest()));
+        }
+    }
+
+    private JsonNode report() {
+        finishTheUpgrade();
+        Volume volume = new Volume(
+                new VolumeId(1), 1, "replica-3", new ProtectionScheme.Replicated(3), Volume.State.OPEN, members);
+        group.given().map(ClusterMap.of(group.map().revision() + 1, nodes, disks, List.of(volume), groups));
+        return ok("GET", "/v1/health", "");
+    }
+
+    /** Asserts the kinds of all alarms, which the status and the metrics must show alike, and returns the first. */
+    private JsonNode expect(AlarmKind... kinds) {
+        JsonNode alarms = report().get("alarms");
+        assertThat(alarms.valueStream()
+                        .map(alarm -> AlarmKind.valueOf(alarm.get("kind").asString())))
+                .containsExactly(kinds);
+        assertThat(ok("GET", "/v1/status", "").get("alarms")).isEqualTo(alarms);
+        for (AlarmKind kind : AlarmKind.values()) {
+            assertThat(metric(kind)).isEqualTo(Collections.frequency(List.of(kinds), kind));
+        }
+        alarms.forEach(alarm -> assertThat(List.of(
+                        alarm.get("problem").asString(), alarm.get("remedy").asString()))
+                .allMatch(sentence -> sentence.matches("[A-Z].*\\.")));
+        return alarms.path(0);
+    }
+
+    private long metric(AlarmKind kind) {
+        return health.metrics()
+                .value(
+                        "coffer.alarms",
+                        "kind",
+                        kind.name().toLowerCase(Locale.ROOT),
+                        "severity",
+                        kind.severity().name().toLowerCase(Locale.ROOT));
+    }
+
+    private String tolerance() {
+        return report().get("tolerance")
+                .valueStream()
+                .map(level -> level.get("failures").asInt() + " "
+                        + level.get("domain").asString())
+                .collect(Collectors.joining(", "));
+    }
+
+    private void set(int index, Disk.State state, long free) {
+        disks.set(index, disks.get(index).withReport(state, 1000, free));
+    }
+
+    private void stop(int index) {
+        nodes.set(index, nodes.get(index).withState(Node.State.DOWN));
+    }
+
+    private static DiskStatus status(int index, Disk.State state, String reason) {
+        return new DiskStatus(disk(index), "/mnt/" + index, state, 1000, 900, 0, 1, reason);
+    }
+
+    @Test
+    void aHealthyClusterHasNone() {
+        expect();
+        assertThat(tolerance()).isEqualTo("2 disk, 2 host");
+    }
+
+    @Test
+    void aBrokenDiskIsNamedWithItsHostUntilItIsDeclaredLost() {
+        set(1, Disk.State.FAILED, 900);
+        JsonNode alarm = expect(AlarmKind.DISK_MISSING, AlarmKind.REPAIR_BLOCKED, AlarmKind.VOLUMES_DEGRADED);
+        assertThat(alarm.get("subject").asString()).isEqualTo("/mnt/1 on data-1 (host h1)");
+        assertThat(alarm.get("diskId").asString()).isEqualTo(disk(1).toString());
+        assertThat(tolerance()).isEqualTo("1 disk, 1 host");
+
+        diskStatuses.add(status(1, Disk.State.FAILED, "fsync failed"));
+        assertThat(expect(AlarmKind.DISK_FAILED, AlarmKind.REPAIR_BLOCKED, AlarmKind.VOLUMES_DEGRADED)
+                        .toString())
+                .contains("fsync failed");
+
+        disks.set(1, new Disk(disk(1), node(1), "", Disk.State.FAILED, 1000, 900));
+        assertThat(expect(AlarmKind.REPAIR_BLOCKED, AlarmKind.VOLUMES_DEGRADED)
+                        .get("remedy")
+                        .asString())
+                .startsWith("Add a node or a disk");
+    }
+
+    @Test
+    void theWorstDiskCountsThoughTheAverageIsFine() {
+        set(0, Disk.State.HEALTHY, 80);
+        set(2, Disk.State.HEALTHY, 50);
+        assertThat(expect(AlarmKind.DISK_NEARLY_FULL).toString()).contains("/mnt/2", "95% full", "fullest of 2");
+        set(0, Disk.State.READ_ONLY, 500);
+        set(2, Disk.State.READ_ONLY, 0);
+        expect(AlarmKind.DISK_FULL, AlarmKind.DISK_READ_ONLY);
+    }
+
+    @Test
+    void eachNodeThatStopsMakesItWorse() {
+        stop(0);
+        assertThat(expect(AlarmKind.NODE_DOWN, AlarmKind.REPAIR_BLOCKED, AlarmKind.VOLUMES_DEGRADED)
+                        .get("nodeId")
+                        .asString())
+                .isEqualTo(node(0).toString());
+        stop(1);
+        expect(AlarmKind.VOLUMES_AT_RISK, AlarmKind.NODE_DOWN, AlarmKind.NODE_DOWN, AlarmKind.REPAIR_BLOCKED);
+        assertThat(tolerance()).isEqualTo("0 disk, 0 host");
+        stop(2);
+        assertThat(report().at("/alarms/0/kind").asString()).isEqualTo("VOLUMES_UNAVAILABLE");
+    }
+
+    @Test
+    void aCopyThatIsBeingRebuiltDoesNotCountYet() {
+        members.set(0, members.getFirst().behindSince(Member.BEHIND_FROM_THE_START));
+        expect(AlarmKind.VOLUMES_DEGRADED);
+        assertThat(tolerance()).isEqualTo("1 disk, 1 host");
+    }
+
+    @Test
+    void aDamagedChunkLowersTheTolerance() {
+        diskStatuses.add(status(0, Disk.State.HEALTHY, "").withRepair(new RepairReport(0, 1, List.of())));
+        expect(AlarmKind.CHUNKS_AWAIT_REPAIR);
+        assertThat(tolerance()).isEqualTo("1 disk, 1 host");
+    }
+
+    @Test
+    void twoCopiesOnOneHostAreCrowded() {
+        disks.add(new Disk(disk(3), node(0), "/mnt/3", Disk.State.HEALTHY, 1000, 900));
+        members.set(2, new Member(node(0), disk(3)));
+        expect(AlarmKind.VOLUMES_CROWDED);
+        assertThat(tolerance()).isEqualTo("2 disk, 1 host");
+    }
+
+    @Test
+    void theMetadataLimitTheTolerance() {
+        List<NodeId> voters = List.of(node(4), node(5), node(6));
+        voters.forEach(id -> nodes.add(
+                new Node(id, Node.Role.METASERVER, "meta-" + id, "s/r/" + id, "h:1", "h:2", Node.State.UP, false)));
+        groups.add(new MetadataGroup(GroupId.SYSTEM, voters));
+        expect();
+        assertThat(tolerance()).isEqualTo("1 disk, 1 host");
+        groups.set(0, groups.getFirst().withBehind(List.of(node(5))));
+        expect(AlarmKind.METADATA_DEGRADED);
+        assertThat(tolerance()).isEqualTo("0 disk, 0 host");
+    }
+
+    @Test
+    void aDirectoryLacksItsCopyOfTheMetadata() {
+        copied = false;
+        expect(AlarmKind.METADATA_DEGRADED);
+        assertThat(tolerance()).isEqualTo("1 disk, 1 host");
+    }
+
+    @Test
+    void unreachableMetadataAreAnAlarmAndAScrapeAsksNobody() throws Exception {
+        expect();
+        group.intercept(Interceptor.unavailable());
+        assertThat(health.check().alarms()).extracting(Alarm::kind).containsExactly(AlarmKind.METADATA_UNREACHABLE);
+        group.forgetCalls();
+        assertThat(metric(AlarmKind.METADATA_UNREACHABLE)).isOne();
+        assertThat(group.calls()).isEmpty();
+    }
+
+    @Test
+    void aBackupFailsAndThenIsOverdue() throws Exception {
+        backups.noteBackup(now);
+        backups.begin(new BackupOrder("/backups", "", false, "", "", "", "", "", "", ""), node(0));
+        now += Duration.ofHours(1).toMillis();
+        expect(AlarmKind.BACKUP_FAILED);
+        now += Duration.ofDays(2).toMillis();
+        expect(AlarmKind.BACKUP_OVERDUE);
+    }
+
+    @Test
+    void orphansAwaitADecision() throws Exception {
+        HeldOrphans held = HeldOrphans.NONE.with(
+                disk(0), List.of(new HeldOrphans.Item(disk(0), HeldOrphans.Reason.MANY, 1, 10, false)));
+        NamedValue.ofBytes(metadata, ValueNames.HELD_ORPHANS).update(_ -> held.encode());
+        expect(AlarmKind.ORPHANS_HELD);
+        done(run("DELETE", "/v1/orphans/" + disk(0), ""));
+        expect();
+    }
+
+    @Test
+    void theCertificateOfAnotherGatewayExpires() throws Exception {
+        Instant end = clock.instant().plus(Duration.ofDays(15));
+        CertificateInventory other = new CertificateInventory(metadata, domains, Optional::empty);
+        other.include(() -> List.of(new KnownCertificate(KnownCertificate.Kind.TLS, "s3.example.com", end)));
+        finishTheUpgrade();
+        other.report(GATEWAY);
+        expect();
+        now += Duration.ofDays(2).toMillis();
+        assertThat(expect(AlarmKind.CERTIFICATE_EXPIRING).get("subject").asString())
+                .isEqualTo("s3.example.com on gateway");
+        now = end.toEpochMilli();
+        expect(AlarmKind.CERTIFICATE_EXPIRED);
+        assertThat(ok("GET", "/v1/certificates", "").get("items").toString())
+                .isEqualTo(
+                        "[{\"kind\":\"TLS\",\"name\":\"s3.example.com\",\"node\":\"gateway\",\"expires\":\"%s\",\"state\":\"EXPIRED\"}]",
+                        end);
+    }
+
+    @Test
+    void jobsFail() throws Exception {
+        NamedValue.ofText(metadata, ValueNames.JOB_REPORT + GATEWAY)
+                .update(
+                        _ ->
+                                "1\nrewrap\tFAILING\t1\t0\t0\t0\t1\tno key\nroot-key-watch\tFAILING\t1\t0\t0\t0\t1\tsealed\nkey-usage\tIDLE\t1\t0\t0\t0\t1\tearlier\n");
+        expect(AlarmKind.ROOT_KEY_UNUSABLE, AlarmKind.JOB_FAILING);
+    }
+
+    @Test
+    void anUpgradeIsUnfinished() {
+        assertThat(ok("GET", "/v1/health", "").at("/alarms/0/kind").asString()).isEqualTo("UPGRADE_UNFINISHED");
+    }
+}

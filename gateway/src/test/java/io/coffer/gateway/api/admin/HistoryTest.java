@@ -1,0 +1,241 @@
+package io.coffer.gateway.api.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.job.Step;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.gateway.access.request.RequestObserver;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.sender.Identity;
+import io.coffer.gateway.feature.history.History;
+import io.coffer.gateway.feature.history.ObjectCensus;
+import io.coffer.gateway.feature.history.Sample;
+import io.coffer.gateway.store.metadata.BucketCache;
+import io.coffer.gateway.store.metadata.ClusterMapCache;
+import io.coffer.gateway.store.object.BucketService;
+import io.coffer.metaserver.memory.Interceptor;
+import io.coffer.metaserver.memory.MetadataCall;
+import java.net.InetSocketAddress;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** The history as several processes write it and the admin API shows it. */
+final class HistoryTest extends AdminFixture {
+    private static final long MINUTE = 60_000;
+    private static final long HOUR = 60 * MINUTE;
+    private static final long DAY = 24 * HOUR;
+    private static final NodeId NODE = new NodeId(new UUID(0, 1));
+    private static final DiskId DISK = new DiskId(new UUID(0, 2));
+
+    @BeforeEach
+    void beginADay() {
+        now += DAY - now % DAY;
+        group.given().node(new Node(NODE, "s/r/h", ""));
+        group.given().disk(new Disk(DISK, NODE, "/a", Disk.State.HEALTHY, 10_000, 9_000));
+    }
+
+    private History gateway() {
+        if (group.version(GroupId.SYSTEM) < KnownVersions.DISK_FAULTS) {
+            group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        }
+        return new History(metadata, new ClusterMapCache(metadata, clock), clock, new SecureRandom());
+    }
+
+    private static void serve(History gateway, int requests, int status, long millis) {
+        for (int i = 0; i < requests; i++) {
+            gateway.observer()
+                    .answered(new RequestObserver.Answered(
+                            "",
+                            "GetObject",
+                            "GET",
+                            "/",
+                            Identity.ANONYMOUS,
+                            new InetSocketAddress(0),
+                            status,
+                            null,
+                            2,
+                            3,
+                            millis * 1_000_000,
+                            true));
+        }
+    }
+
+    /** Serves requests in the open minute, and ends it after some time. */
+    private void work(History gateway, int requests, long millis) throws Exception {
+        serve(gateway, requests, 200, 1);
+        now += millis;
+        gateway.record(7);
+    }
+
+    private JsonNode points(String query) {
+        return ok("GET", "/v1/history?" + query, "").get("points");
+    }
+
+    private List<Long> requests(String query) {
+        return points(query)
+                .valueStream()
+                .map(point -> point.get("requests").asLong())
+                .toList();
+    }
+
+    @Test
+    void gatewaysAddUpAndTheirPercentilesAreThoseOfAllRequests() throws Exception {
+        History one = gateway();
+        History other = gateway();
+        serve(one, 97, 200, 10);
+        serve(other, 1, 404, 1000);
+        serve(other, 2, 503, 1000);
+        now += MINUTE;
+        one.record(7);
+        other.record(Sample.Levels.UNKNOWN);
+
+        JsonNode point = points("").get(0);
+        assertThat(Stream.of(
+                                "seconds",
+                                "requests",
+                                "clientErrors",
+                                "serverErrors",
+                                "receivedBytes",
+                                "sentBytes",
+                                "usedBytes",
+                                "totalBytes",
+                                "objects")
+                        .map(name -> point.get(name).asLong()))
+                .containsExactly(60L, 100L, 1L, 2L, 200L, 300L, 1000L, 10_000L, 7L);
+        assertThat(point.get("p50Millis").asDouble()).isBetween(8.7, 11.3);
+        assertThat(point.get("p99Millis").asDouble()).isBetween(870.0, 1130.0);
+    }
+
+    @Test
+    void aRestartKeepsTheLastRequestsAndLeavesAGap() throws Exception {
+        History before = gateway();
+        work(before, 1, MINUTE);
+        serve(before, 2, 200, 1);
+        before.finish();
+        now += 10 * MINUTE;
+        work(gateway(), 4, MINUTE);
+
+        assertThat(requests("")).containsExactly(1L, 2L, 4L);
+        assertThat(points("").get(2).get("time").asString()).endsWith("00:11:00Z");
+        assertThat(points("step=1h").get(0).get("seconds").asLong()).isEqualTo(180);
+    }
+
+    @Test
+    void aWriteWhoseAnswerWasLostCountsOnce() throws Exception {
+        History gateway = gateway();
+        group.intercept(Interceptor.losingAnswers().when(MetadataCall::isCommand));
+        assertThatThrownBy(() -> work(gateway, 5, MINUTE)).isInstanceOf(RequestException.class);
+        group.intercept(Interceptor.NONE);
+        assertThat(requests("")).containsExactly(5L);
+        assertThat(gateway.since(gateway.minute() - 1, 1).getFirst().traffic().requests())
+                .isEqualTo(5);
+
+        work(gateway, 1, MINUTE);
+        assertThat(requests("")).containsExactly(5L, 1L);
+    }
+
+    @Test
+    void anIdleStoreWritesFourTimesAnHourAndHasNoGaps() throws Exception {
+        History gateway = gateway();
+        group.forgetCalls();
+        for (int minute = 0; minute < 70; minute++) {
+            work(gateway, 0, MINUTE);
+        }
+        assertThat(group.commands()).hasSize(4);
+        assertThat(gateway.since(gateway.minute() - 70, 1)).hasSize(70);
+    }
+
+    @Test
+    void nothingIsStoredBeforeTheUpgradeIsFinished() throws Exception {
+        group.forgetCalls();
+        history.record(7);
+        work(history, 3, MINUTE);
+        assertThat(group.commands()).isEmpty();
+        assertThat(requests("")).containsExactly(3L);
+    }
+
+    @Test
+    void thirteenMonthsAreKeptInABoundedSpace() throws Exception {
+        History gateway = gateway();
+        for (int day = 0; day < 500; day++) {
+            work(gateway, 1, DAY);
+        }
+        assertThat(requests("last=397d")).hasSize(397).containsOnly(1L);
+        assertThat(gateway.since(0, History.HOUR)).hasSizeBetween(397, 64 * 7 + 25);
+        assertThat(requests("last=1d")).containsExactly(1L);
+    }
+
+    @Test
+    void aWrongClockErasesNothing() throws Exception {
+        History gateway = gateway();
+        for (int hour = 0; hour < 48; hour++) {
+            work(gateway, 5, HOUR);
+        }
+        long right = now;
+        for (long wrong : new long[] {right + 64 * 7 * DAY, right - 48 * HOUR}) {
+            now = wrong;
+            gateway = gateway();
+            for (int hour = 0; hour < 20; hour++) {
+                work(gateway, 1, HOUR);
+            }
+        }
+        now = right;
+        assertThat(requests("last=7d")).hasSize(48).containsOnly(5L);
+    }
+
+    @Test
+    void steadyGrowthGivesTheDayOnWhichTheStoreIsFull() throws Exception {
+        History gateway = gateway();
+        assertThat(ok("GET", "/v1/health", "").at("/capacity/dailyGrowthBytes").isNull())
+                .isTrue();
+        for (int hour = 1; hour <= 48; hour++) {
+            long spike = hour == 40 ? 3000 : 0;
+            group.tell(new NodeCommand.ReportDisk(DISK, Disk.State.HEALTHY, 10_000, 5_280 - 10L * hour - spike, 0));
+            work(gateway, 1, HOUR);
+        }
+        JsonNode health = ok("GET", "/v1/health", "");
+        assertThat(health.at("/capacity/dailyGrowthBytes").asLong()).isEqualTo(240);
+        assertThat(Instant.parse(health.at("/capacity/expectedFull").asString()))
+                .isEqualTo(Instant.ofEpochMilli(now + 20 * DAY));
+        assertThat(health.at("/alarms/0/kind").asString()).isEqualTo("STORE_FULL_SOON");
+    }
+
+    @Test
+    void theCensusCoversEveryPageOfBucketsOnOneGateway() throws Exception {
+        for (int i = 0; i < 101; i++) {
+            group.given().bucket("bucket-" + (100 + i), ROOT);
+        }
+        Stream.of("bucket-100", "bucket-200").forEach(name -> group.given().object(group.bucket(name), "key", 1));
+        AtomicBoolean owner = new AtomicBoolean(true);
+        ObjectCensus census =
+                new ObjectCensus(new BucketService(metadata, new BucketCache(metadata, clock)), () -> _ -> owner.get());
+        for (int pass = 0; pass < 2; pass++) {
+            assertThat(List.of(census.run(), census.run())).containsExactly(Step.Progress.MORE, Step.Progress.DONE);
+            assertThat(census.objects()).isEqualTo(2);
+        }
+        owner.set(false);
+        census.run();
+        assertThat(census.objects()).isEqualTo(Sample.Levels.UNKNOWN);
+    }
+
+    @Test
+    void impossibleRangesAreRefused() {
+        Stream.of("last=398d", "last=soon", "last=0s", "step=90s", "last=2d&step=5min")
+                .forEach(query -> refused(run("GET", "/v1/history?" + query, ""), 400, "InvalidArgument"));
+    }
+}
