@@ -1,0 +1,65 @@
+import { ActionIcon, Anchor, Button, Group, TextInput, Tooltip } from "@mantine/core";
+import { TextCursorInput } from "lucide-react";
+import { type FormEvent, useState } from "react";
+import { Link, useNavigate } from "react-router";
+import { Name } from "../ui/values";
+import { asFolder, explorerAt, nameOf, parentOf, visible } from "./names";
+import { head } from "./store/objects";
+import { t } from "./texts";
+
+interface Props {
+  bucket: string;
+  prefix: string;
+}
+
+/** The breadcrumbs of a folder, which give way to a field for a typed path. */
+export function PathBar({ bucket, prefix, folderAt }: Props & { folderAt: (prefix: string) => string }) {
+  const [typing, setTyping] = useState(false);
+  if (typing) return <PathForm bucket={bucket} prefix={prefix} onClose={() => setTyping(false)} />;
+  const folders = [prefix];
+  for (let folder = prefix; folder; folders.unshift(folder)) folder = parentOf(folder);
+  return (
+    <nav className="explorer-path" aria-label={t.path}>
+      {folders.map((folder) => (
+        <Anchor key={folder} component={Link} to={folderAt(folder)} aria-current={folder === prefix && "location"}>
+          <Name>{folder ? visible(nameOf(folder)).replace(/(.)\/$/, "$1") : bucket}</Name>
+        </Anchor>
+      ))}
+      <Tooltip label={t.typePath}>
+        <ActionIcon variant="subtle" color="gray" aria-label={t.typePath} onClick={() => setTyping(true)}>
+          <TextCursorInput />
+        </ActionIcon>
+      </Tooltip>
+    </nav>
+  );
+}
+
+/** Opens a typed folder or file. With `onClose` it takes the focus, and Escape closes it. */
+export function PathForm({ bucket, prefix, onClose }: Props & { onClose?: () => void }) {
+  const [typed, setTyped] = useState(prefix);
+  const navigate = useNavigate();
+  const go = async (event: FormEvent) => {
+    event.preventDefault();
+    const url = `s3://${bucket}/`;
+    const key = typed.startsWith(url) ? typed.slice(url.length) : typed;
+    const isFile = key !== asFolder(key) && (await head({ bucket, key }).catch(() => false));
+    await navigate(explorerAt(bucket, isFile ? { prefix: parentOf(key), key } : { prefix: asFolder(key) }));
+    onClose?.();
+  };
+  return (
+    <Group component="form" gap="xs" wrap="nowrap" flex={onClose && "1 1 260px"} onSubmit={go}>
+      <TextInput
+        flex={1}
+        aria-label={t.path}
+        placeholder={t.pathExample}
+        autoFocus={!!onClose}
+        value={typed}
+        onChange={(event) => setTyped(event.target.value)}
+        onKeyDown={(event) => event.key === "Escape" && onClose?.()}
+      />
+      <Button type="submit" variant="default">
+        {t.open}
+      </Button>
+    </Group>
+  );
+}

@@ -1,0 +1,98 @@
+import { ActionIcon, Button, CloseButton, Group, Menu, Switch, Text, TextInput, Tooltip } from "@mantine/core";
+import { ArchiveRestore, ArrowDownWideNarrow, Download, Ellipsis, FolderPlus, Link, RefreshCw, Search } from "lucide-react";
+import { useParameter } from "../ui/useParameter";
+import { UploadButton } from "../uploads/UploadControls";
+import { NewFolderDialog } from "./NewFolderDialog";
+import { folderEntry } from "./store/listing";
+import { useMayHaveVersions } from "./store/objects";
+import { t } from "./texts";
+import type { Actions } from "./useActions";
+import type { Selection } from "./useSelection";
+
+/** The buttons that act on the open folder. */
+export function FolderButtons({ bucket, prefix, actions }: { bucket: string; prefix: string; actions: Actions }) {
+  const versioned = useMayHaveVersions(bucket);
+  const [, setOrder] = useParameter("sort");
+  const newFolder = () => actions.open((close) => <NewFolderDialog bucket={bucket} prefix={prefix} onClose={close} />);
+  return (
+    <Group gap="xs">
+      <Button variant="default" leftSection={<FolderPlus />} onClick={newFolder}>
+        {t.newFolder}
+      </Button>
+      <UploadButton bucket={bucket} prefix={prefix} />
+      <Menu position="bottom-end">
+        <Menu.Target>
+          <ActionIcon variant="default" size={36} aria-label={t.folderActions}>
+            <Ellipsis />
+          </ActionIcon>
+        </Menu.Target>
+        <Menu.Dropdown>
+          <Menu.Item leftSection={<Download />} onClick={actions.downloadFolder}>
+            {t.downloadZip}
+          </Menu.Item>
+          {prefix && (
+            <Menu.Item leftSection={<Link />} onClick={() => actions.share(folderEntry(prefix))}>
+              {t.share}
+            </Menu.Item>
+          )}
+          <Menu.Item leftSection={<ArrowDownWideNarrow />} onClick={() => setOrder("newest")}>
+            {t.newestFirst}
+          </Menu.Item>
+          {versioned && (
+            <Menu.Item leftSection={<ArchiveRestore />} onClick={() => actions.restore([folderEntry(prefix)])}>
+              {t.restoreDeleted}
+            </Menu.Item>
+          )}
+        </Menu.Dropdown>
+      </Menu>
+    </Group>
+  );
+}
+
+export function Filters({ bucket, frozen, refresh }: { bucket: string; frozen: boolean; refresh: () => void }) {
+  const [search, setSearch] = useParameter("search");
+  const [deleted, setDeleted] = useParameter("deleted");
+  const versioned = useMayHaveVersions(bucket);
+  return (
+    <Group gap="sm">
+      <TextInput
+        type="search"
+        flex="1 1 160px"
+        maw={320}
+        leftSection={<Search />}
+        aria-label={t.search}
+        placeholder={t.search}
+        value={search}
+        onChange={(event) => setSearch(event.target.value)}
+      />
+      {(versioned || deleted) && (
+        <Switch label={t.showDeleted} checked={!!deleted} onChange={() => setDeleted(deleted ? "" : "true")} />
+      )}
+      <Text size="xs" c="dimmed" ml="auto">
+        {frozen && t.frozen}
+      </Text>
+      <Tooltip label={t.refresh}>
+        <ActionIcon variant="subtle" color="gray" aria-label={t.refresh} onClick={refresh}>
+          <RefreshCw />
+        </ActionIcon>
+      </Tooltip>
+    </Group>
+  );
+}
+
+/** Takes the place of the filters while rows are selected, and stays in view in a long list. */
+export function SelectionBar({ selection, actions }: { selection: Selection; actions: Actions }) {
+  return (
+    <Group gap={4} className="explorer-selection" role="group" aria-label={t.selection}>
+      <CloseButton aria-label={t.clearSelection} onClick={selection.clear} />
+      <Text size="sm" fw={500} mr="auto" role="status">
+        {t.selected(selection.entries.length)}
+      </Text>
+      {actions.for(selection.entries).map(({ label, icon: Icon, run }) => (
+        <Button key={label} size="xs" variant="default" leftSection={<Icon />} onClick={run}>
+          {label}
+        </Button>
+      ))}
+    </Group>
+  );
+}

@@ -1,0 +1,155 @@
+import { ActionIcon, Button, CloseButton, Drawer, Group, Menu, Paper, Stack, Title } from "@mantine/core";
+import { useMediaQuery } from "@mantine/hooks";
+import { useQuery } from "@tanstack/react-query";
+import { Ellipsis } from "lucide-react";
+import { type ReactNode, useEffect, useRef } from "react";
+import { isRefusal } from "../../api/http";
+import { bytes, count, exactTime } from "../../language/format";
+import { Snippet } from "../../ui/Command";
+import { Loaded } from "../../ui/Loaded";
+import { common } from "../../ui/texts";
+import { Facts } from "../../ui/values";
+import { nameOf, visible } from "../names";
+import { type Head, head, type Place, useMayHaveVersions } from "../store/objects";
+import { t } from "../texts";
+import { type Action, ActionItems, type Actions } from "../useActions";
+import { Lock } from "./Lock";
+import { Metadata } from "./Metadata";
+import { Remark } from "./Part";
+import { Preview } from "./Preview";
+import { Tags } from "./Tags";
+import { Versions } from "./Versions";
+
+interface Props {
+  place: Place;
+  actions: Actions;
+  onClose: () => void;
+}
+
+/** The open file: a panel beside the list, or a drawer where there is no room for one. */
+export function Details({ place, actions, onClose }: Props) {
+  const wide = useMediaQuery("(min-width: 75em)", true, { getInitialValueInEffect: false });
+  const title = visible(nameOf(place.key));
+  const content = <Content place={place} actions={actions} />;
+  return wide ? (
+    <Panel title={title} onClose={onClose}>
+      {content}
+    </Panel>
+  ) : (
+    <Drawer
+      opened
+      position="right"
+      title={title}
+      classNames={{ title: "wraps mantine-Modal-title" }}
+      closeButtonProps={{ "aria-label": common.close }}
+      closeOnEscape={!actions.dialog}
+      onClose={onClose}
+    >
+      {content}
+    </Drawer>
+  );
+}
+
+/** Takes the focus, because the rest of a long list would lie between the file's row and its buttons. */
+function Panel({ title, onClose, children }: { title: string; onClose: () => void; children: ReactNode }) {
+  const panel = useRef<HTMLElement>(null);
+  const opener = useRef(document.activeElement);
+  useEffect(() => panel.current?.focus({ preventScroll: true }), []);
+  const close = () => {
+    if (opener.current instanceof HTMLElement) opener.current.focus({ preventScroll: true });
+    onClose();
+  };
+  return (
+    <Paper
+      component="aside"
+      ref={panel}
+      withBorder
+      p="md"
+      className="explorer-details"
+      aria-label={t.details}
+      tabIndex={-1}
+      onKeyDown={({ key, target }) => key === "Escape" && panel.current?.contains(target as Node) && close()}
+    >
+      <Group justify="space-between" align="flex-start" wrap="nowrap" mb="sm">
+        <Title order={2} className="wraps">
+          <bdi>{title}</bdi>
+        </Title>
+        <CloseButton aria-label={common.close} onClick={close} />
+      </Group>
+      {children}
+    </Paper>
+  );
+}
+
+function Content({ place, actions }: Omit<Props, "onClose">) {
+  const { bucket, key } = place;
+  const query = useQuery({
+    queryKey: ["objects", bucket, "head", key],
+    queryFn: () => head(place).catch((error) => (isRefusal(error, "NoSuchKey") ? null : Promise.reject(error))),
+    gcTime: 0,
+  });
+  const versioned = useMayHaveVersions(bucket);
+  const { open } = actions;
+  const entry = { key, folder: false, size: query.data?.size ?? 0, modified: 0, deleted: false };
+  return (
+    <Stack gap="sm">
+      {query.data !== null && <Buttons actions={actions.for([entry])} />}
+      <Loaded query={query} height={240}>
+        {(file) =>
+          file ? (
+            <>
+              <Preview key={file.etag + file.type} place={place} file={file} />
+              <FileFacts file={file} />
+              <Snippet text={`s3://${bucket}/${key}`} label={t.path} />
+              <Metadata place={place} file={file} open={open} />
+              <Tags place={place} file={file} open={open} />
+              <Lock place={place} file={file} open={open} />
+            </>
+          ) : (
+            <Remark>{t.noSuchFile}</Remark>
+          )
+        }
+      </Loaded>
+      {versioned && !query.isPending && <Versions place={place} open={open} />}
+    </Stack>
+  );
+}
+
+const SHOWN_AS_BUTTONS = 2;
+
+function Buttons({ actions }: { actions: Action[] }) {
+  return (
+    <Group gap="xs">
+      {actions.slice(0, SHOWN_AS_BUTTONS).map(({ label, icon: Icon, run }) => (
+        <Button key={label} size="xs" variant="default" leftSection={<Icon />} onClick={run}>
+          {label}
+        </Button>
+      ))}
+      <Menu position="bottom-start">
+        <Menu.Target>
+          <ActionIcon variant="default" size={30} aria-label={t.moreActions}>
+            <Ellipsis />
+          </ActionIcon>
+        </Menu.Target>
+        <Menu.Dropdown>
+          <ActionItems actions={actions.slice(SHOWN_AS_BUTTONS)} />
+        </Menu.Dropdown>
+      </Menu>
+    </Group>
+  );
+}
+
+function FileFacts({ file }: { file: Head }) {
+  const encryption = file.headers.get("x-amz-server-side-encryption");
+  return (
+    <Facts
+      facts={[
+        [t.size, file.size < 1024 ? bytes(file.size) : `${bytes(file.size)} (${count(file.size)} B)`],
+        [t.type, file.type],
+        [t.modified, exactTime(file.modified)],
+        ["ETag", file.etag.replaceAll('"', "")],
+        !!encryption && [t.encryption, encryption === "AES256" ? "SSE-S3" : "SSE-KMS"],
+      ]}
+    />
+  );
+}

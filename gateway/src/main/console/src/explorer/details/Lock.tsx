@@ -1,0 +1,112 @@
+import { Checkbox, Radio, Stack, Switch, TextInput } from "@mantine/core";
+import { useState } from "react";
+import { s3 } from "../../api/s3";
+import { toXml } from "../../api/xml";
+import { exactTime } from "../../language/format";
+import { shell } from "../../ui/Command";
+import { FormDialog } from "../../ui/Dialog";
+import { act } from "../../ui/notices";
+import { common } from "../../ui/texts";
+import { Facts } from "../../ui/values";
+import { type Place, useHasObjectLock } from "../store/objects";
+import { t } from "../texts";
+import { awsTarget, Part, type PartProps } from "./Part";
+
+export const BYPASS = { "x-amz-bypass-governance-retention": "true" };
+
+interface Retention {
+  mode: string;
+  until: number;
+}
+
+/** The retention and the legal hold of the current version. */
+export function Lock({ place, file, open }: PartProps) {
+  const lockable = useHasObjectLock(place.bucket);
+  const mode = file.headers.get("x-amz-object-lock-mode");
+  const until = Date.parse(file.headers.get("x-amz-object-lock-retain-until-date") ?? "");
+  const hold = file.headers.get("x-amz-object-lock-legal-hold");
+  if (!lockable && !mode && !hold) return null;
+  const version = { ...place, versionId: file.versionId };
+  const retention = mode && until > Date.now() ? { mode, until } : undefined;
+  const held = hold === "ON";
+  const setHold = (on: boolean) =>
+    s3({
+      method: "PUT",
+      ...place,
+      query: { "legal-hold": "", versionId: file.versionId },
+      body: toXml("LegalHold", { Status: on ? "ON" : "OFF" }),
+      action: "s3:PutObjectLegalHold",
+    });
+  const toggle = () => act(() => setHold(!held), held ? t.holdReleased : t.holdSet, () => setHold(held));
+  const edit = () => open((close) => <RetentionDialog version={version} before={retention} onClose={close} />);
+  const modeName = mode === "COMPLIANCE" ? t.compliance : t.governance;
+  return (
+    <Part title={t.lock} edit={[t.editRetention, edit]}>
+      <Facts facts={[[t.retention, retention ? t.retainedUntil(modeName, exactTime(until)) : t.none]]} />
+      <Switch label={t.legalHold} checked={held} onChange={toggle} />
+    </Part>
+  );
+}
+
+/** The value of a field for a local date and time. */
+function localTime(moment: number): string {
+  return new Date(moment - new Date(moment).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
+}
+
+function RetentionDialog({ version, before, onClose }: { version: Place; before?: Retention; onClose: () => void }) {
+  const [mode, setMode] = useState(before?.mode ?? "GOVERNANCE");
+  const [typed, setTyped] = useState<string>();
+  const [bypass, setBypass] = useState(false);
+  const until = typed === undefined ? (before?.until ?? Number.NaN) : new Date(typed).getTime();
+  const known = !Number.isNaN(until);
+  const retention = mode === "NONE" ? {} : { Mode: mode, RetainUntilDate: known ? new Date(until).toISOString() : "" };
+  const final = before?.mode === "COMPLIANCE";
+  const { bucket, key, versionId } = version;
+  const save = () =>
+    s3({
+      method: "PUT",
+      bucket,
+      key,
+      query: { retention: "", versionId },
+      headers: bypass ? BYPASS : undefined,
+      body: toXml("Retention", retention),
+      action: bypass ? "s3:BypassGovernanceRetention" : "s3:PutObjectRetention",
+    });
+  return (
+    <FormDialog
+      title={t.editRetention}
+      submit={common.save}
+      confirmWith={mode === "COMPLIANCE" ? "COMPLIANCE" : undefined}
+      command={shell(
+        "aws s3api put-object-retention",
+        awsTarget(version),
+        ["--retention", JSON.stringify(retention)],
+        bypass && "--bypass-governance-retention",
+      )}
+      onSubmit={save}
+      onClose={onClose}
+    >
+      <Radio.Group aria-label={t.retention} value={mode} onChange={setMode}>
+        <Stack gap="xs">
+          {before && <Radio value="NONE" label={t.none} disabled={final} />}
+          <Radio value="GOVERNANCE" label={t.governance} description={t.governanceText} disabled={final} />
+          <Radio value="COMPLIANCE" label={t.compliance} description={t.complianceText} />
+        </Stack>
+      </Radio.Group>
+      {mode !== "NONE" && (
+        <TextInput
+          type="datetime-local"
+          label={t.retainUntil}
+          required
+          data-autofocus
+          min={localTime(final ? before.until : Date.now())}
+          value={typed ?? (known ? localTime(until) : "")}
+          onChange={(event) => setTyped(event.target.value)}
+        />
+      )}
+      {before && !final && (
+        <Checkbox label={t.bypass} description={t.bypassText} checked={bypass} onChange={() => setBypass(!bypass)} />
+      )}
+    </FormDialog>
+  );
+}

@@ -1,0 +1,118 @@
+import { Menu } from "@mantine/core";
+import { ArchiveRestore, Copy, Download, FolderInput, Link, type LucideIcon, Trash2, X } from "lucide-react";
+import { ShareDialog } from "../sharing/ShareDialog";
+import { useDialog } from "../ui/Dialog";
+import { showFailure } from "../ui/notices";
+import { common } from "../ui/texts";
+import { DeleteDialog, PurgeDialog, RestoreDialog } from "./deletions";
+import { runJob } from "./job";
+import { deleteEntries, purgeEntries, removeMarkers, restoreEntries, type Target } from "./store/deleting";
+import { downloadArchive, downloadFile } from "./store/downloads";
+import type { Entry } from "./store/listing";
+import { versioningOf } from "./store/objects";
+import { TransferDialog } from "./TransferDialog";
+import { t } from "./texts";
+
+export interface Action {
+  label: string;
+  icon: LucideIcon;
+  run: () => void;
+  destructive?: boolean;
+}
+
+export type Actions = ReturnType<typeof useActions>;
+
+interface Options {
+  bucket: string;
+  prefix: string;
+  withDeleted: boolean;
+  /** Is told when entries have left the folder, or have come back. */
+  onRemoved: (entries: Entry[], removed: boolean) => void;
+}
+
+/** Everything that can be done with files and folders. Row menus, the selection and the details offer the same list. */
+export function useActions({ bucket, prefix, withDeleted, onRemoved }: Options) {
+  const [dialog, open] = useDialog();
+
+  const download = async (entries: Entry[]) => {
+    const [first] = entries;
+    if (!first || entries.length > 1) {
+      const names = entries.map(({ key }) => key.slice(prefix.length));
+      return downloadArchive(bucket, prefix, names);
+    }
+    return first.folder ? downloadArchive(bucket, first.key, []) : downloadFile({ bucket, key: first.key });
+  };
+
+  const removeNow = async (entries: Entry[], reversible: boolean) => {
+    const markers: Target[] = [];
+    const undo = async () => {
+      await runJob({ title: t.restoring, work: (job) => removeMarkers(bucket, markers, job), done: t.restoredFiles });
+      onRemoved(entries, false);
+    };
+    const whole = await runJob({
+      title: t.deleting,
+      work: (job) => deleteEntries(bucket, entries, job, reversible ? markers : undefined),
+      done: reversible ? t.deletedKeepingVersions : t.deletedFiles,
+      undo: reversible ? undo : undefined,
+    });
+    if (whole) onRemoved(entries, true);
+  };
+
+  /** The state of versioning is read at this moment, because it decides whether a deletion needs a question. */
+  const remove = async (entries: Entry[]) => {
+    const versioning = await versioningOf(bucket);
+    if (versioning === "Enabled") return removeNow(entries, true);
+    const start = () => removeNow(entries, false);
+    open((close) => <DeleteDialog {...{ bucket, entries, versioning, start }} onClose={close} />);
+  };
+
+  const purge = (entries: Entry[]) => {
+    const start = async () => {
+      const work = purgeEntries.bind(null, bucket, entries);
+      if (await runJob({ title: t.deleting, work, done: t.deletedVersions })) onRemoved(entries, true);
+    };
+    open((close) => <PurgeDialog {...{ bucket, entries, start }} onClose={close} />);
+  };
+
+  const restore = (entries: Entry[]) => {
+    const start = () =>
+      runJob({ title: t.restoring, work: (job) => restoreEntries(bucket, entries, job), done: t.restoredFiles });
+    if (entries.some((entry) => entry.folder)) {
+      open((close) => <RestoreDialog {...{ bucket, entries, start }} onClose={close} />);
+    } else void start();
+  };
+
+  const transfer = (entries: Entry[], move: boolean) =>
+    open((close) => (
+      <TransferDialog {...{ bucket, prefix, entries, move }} onMoved={() => onRemoved(entries, true)} onClose={close} />
+    ));
+
+  const share = ({ key }: Entry) => open((close) => <ShareDialog bucket={bucket} target={key} onClose={close} />);
+
+  const actionsFor = (entries: Entry[]): Action[] => {
+    const present = entries.filter((entry) => !entry.deleted);
+    const restorable = entries.filter((entry) => entry.deleted || (withDeleted && entry.folder));
+    const single = entries.length === 1 ? present[0] : undefined;
+    const offer = (when: unknown, label: string, icon: LucideIcon, run: () => unknown, destructive?: boolean) =>
+      when ? [{ label, icon, destructive, run: () => void Promise.resolve(run()).catch(showFailure) }] : [];
+    return [
+      offer(present.length, single && !single.folder ? t.download : t.downloadZip, Download, () => download(present)),
+      offer(single, t.share, Link, () => single && share(single)),
+      offer(present.length, single ? t.renameOrMove : t.move, FolderInput, () => transfer(present, true)),
+      offer(present.length, common.copy, Copy, () => transfer(present, false)),
+      offer(restorable.length, t.restore, ArchiveRestore, () => restore(restorable)),
+      offer(present.length, common.delete, Trash2, () => remove(present), true),
+      offer(withDeleted, t.deletePermanently, X, () => purge(entries), true),
+    ].flat();
+  };
+
+  return { dialog, open, for: actionsFor, share, restore, downloadFolder: () => download([]).catch(showFailure) };
+}
+
+export function ActionItems({ actions }: { actions: Action[] }) {
+  return actions.map(({ label, icon: Icon, run, destructive }) => (
+    <Menu.Item key={label} leftSection={<Icon />} color={destructive ? "red" : undefined} onClick={run}>
+      {label}
+    </Menu.Item>
+  ));
+}
