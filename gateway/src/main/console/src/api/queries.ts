@@ -38,11 +38,16 @@ export interface Page<T> {
   next: string | null;
 }
 
-/** The rows of a paginated list. A page may be empty without being the last. */
+/**
+ * The rows of a paginated list. A page may be empty without being the last.
+ * A list of more than `maxReloadedPages` is `frozen`: changes no longer reload it.
+ */
 export function usePages<T>(
   queryKey: QueryKey,
   fetchPage: (after: string | undefined, signal: AbortSignal) => Promise<Page<T>>,
-): Rows<T> {
+  maxReloadedPages = Number.POSITIVE_INFINITY,
+): Rows<T> & { frozen: boolean } {
+  const isFrozen = (loaded?: { pages: unknown[] }) => (loaded?.pages.length ?? 0) > maxReloadedPages;
   const { data, error, refetch, hasNextPage, fetchNextPage, isFetching, isFetchNextPageError } = useInfiniteQuery({
     queryKey,
     queryFn: ({ pageParam, signal }) => fetchPage(pageParam, signal),
@@ -50,6 +55,7 @@ export function usePages<T>(
     getNextPageParam: (page) => page.next,
     // A list that is opened again begins with its first page, instead of reloading all that were scrolled through.
     gcTime: 0,
+    staleTime: (query) => (isFrozen(query.state.data) ? "static" : 0),
   });
   const items = useMemo(() => data?.pages.flatMap((page) => page.items), [data]);
   const searching = hasNextPage && items?.length === 0 && !error;
@@ -58,6 +64,7 @@ export function usePages<T>(
   }, [searching, isFetching, fetchNextPage]);
   return {
     items: searching ? undefined : items,
+    frozen: isFrozen(data),
     error,
     retry: isFetchNextPageError ? fetchNextPage : refetch,
     loadMore: hasNextPage ? () => isFetching || fetchNextPage() : undefined,

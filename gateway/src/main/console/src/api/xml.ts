@@ -1,5 +1,8 @@
+/** S3 writes the control characters of a key as references, which XML forbids. */
+const FORBIDDEN = /&#x(1?[0-8bcef]|1[9ad]|fff[ef]);/gi;
+
 export function parseXml(document: string): Element {
-  return new DOMParser().parseFromString(document, "application/xml").documentElement;
+  return new DOMParser().parseFromString(document.replace(FORBIDDEN, "\ufffd"), "application/xml").documentElement;
 }
 
 export function children(parent: Element | undefined, name: string): Element[] {

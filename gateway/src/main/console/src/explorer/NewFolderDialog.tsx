@@ -23,7 +23,13 @@ export function NewFolderDialog({ bucket, prefix, onClose }: { bucket: string; p
       onSubmit={create}
       onClose={onClose}
     >
-      <TextInput label={common.name} required data-autofocus value={name} onChange={(event) => setName(event.target.value)} />
+      <TextInput
+        label={common.name}
+        required
+        data-autofocus
+        value={name}
+        onChange={(event) => setName(event.target.value)}
+      />
     </FormDialog>
   );
 }

@@ -1,5 +1,14 @@
 import { ActionIcon, Button, CloseButton, Group, Menu, Switch, Text, TextInput, Tooltip } from "@mantine/core";
-import { ArchiveRestore, ArrowDownWideNarrow, Download, Ellipsis, FolderPlus, Link, RefreshCw, Search } from "lucide-react";
+import {
+  ArchiveRestore,
+  ArrowDownWideNarrow,
+  Download,
+  Ellipsis,
+  FolderPlus,
+  Link,
+  RefreshCw,
+  Search,
+} from "lucide-react";
 import { useParameter } from "../ui/useParameter";
 import { UploadButton } from "../uploads/UploadControls";
 import { NewFolderDialog } from "./NewFolderDialog";

@@ -32,7 +32,8 @@ export function TransferDialog({ bucket, prefix, entries, move, onMoved, onClose
   const to = file ? path + (intoFolder ? nameOf(file.key) : "") : asFolder(path);
   const transfer: Transfer = { move, overwrite, bucket, entries, from, toBucket, to };
   const unchanged = toBucket === bucket && to === from;
-  const impossible = unchanged || entries.some((entry) => entry.folder && hitsSource(transfer, newKey(transfer, entry.key)));
+  const impossible =
+    unchanged || entries.some((entry) => entry.folder && hitsSource(transfer, newKey(transfer, entry.key)));
   const done = move ? t.movedFiles : t.copiedFiles;
 
   const submit = async () => {
@@ -41,7 +42,11 @@ export function TransferDialog({ bucket, prefix, entries, move, onMoved, onClose
       showDone(done(1));
       if (move) onMoved();
     } else {
-      const running = runJob({ title: move ? t.moving : t.copying, work: (job) => transferEntries(transfer, job), done });
+      const running = runJob({
+        title: move ? t.moving : t.copying,
+        work: (job) => transferEntries(transfer, job),
+        done,
+      });
       void running.then((whole) => whole && move && onMoved());
     }
   };
@@ -57,7 +62,9 @@ export function TransferDialog({ bucket, prefix, entries, move, onMoved, onClose
   return (
     <FormDialog
       title={(move ? (single ? t.renameTitle : t.moveTitle) : t.copyTitle)(described(entries, bucket))}
-      submit={move ? (single && toBucket === bucket && parentOf(to) === parentOf(from) ? t.rename : t.move) : common.copy}
+      submit={
+        move ? (single && toBucket === bucket && parentOf(to) === parentOf(from) ? t.rename : t.move) : common.copy
+      }
       disabled={impossible}
       command={command}
       onSubmit={submit}
@@ -77,7 +84,12 @@ export function TransferDialog({ bucket, prefix, entries, move, onMoved, onClose
           }
         }}
       />
-      <TextInput label={t.bucket} required value={toBucket} onChange={(event) => setToBucket(event.target.value.trim())} />
+      <TextInput
+        label={t.bucket}
+        required
+        value={toBucket}
+        onChange={(event) => setToBucket(event.target.value.trim())}
+      />
       <Checkbox label={t.overwrite} checked={overwrite} onChange={(event) => setOverwrite(event.target.checked)} />
       <Text size="sm" c="dimmed">
         {t.transferNote}

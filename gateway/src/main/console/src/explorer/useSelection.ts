@@ -7,7 +7,10 @@ export type Selection = ReturnType<typeof useSelection>;
 export function useSelection(items: Entry[] | undefined) {
   const [keys, setKeys] = useState<ReadonlySet<string>>(new Set());
   const anchor = useRef<string>(undefined);
-  const entries = useMemo(() => (keys.size && items ? items.filter((entry) => keys.has(entry.key)) : []), [items, keys]);
+  const entries = useMemo(
+    () => (keys.size && items ? items.filter((entry) => keys.has(entry.key)) : []),
+    [items, keys],
+  );
   const all = entries.length > 0 && entries.length === items?.length;
   return {
     entries,

@@ -37,7 +37,12 @@ export function Lock({ place, file, open }: PartProps) {
       body: toXml("LegalHold", { Status: on ? "ON" : "OFF" }),
       action: "s3:PutObjectLegalHold",
     });
-  const toggle = () => act(() => setHold(!held), held ? t.holdReleased : t.holdSet, () => setHold(held));
+  const toggle = () =>
+    act(
+      () => setHold(!held),
+      held ? t.holdReleased : t.holdSet,
+      () => setHold(held),
+    );
   const edit = () => open((close) => <RetentionDialog version={version} before={retention} onClose={close} />);
   const modeName = mode === "COMPLIANCE" ? t.compliance : t.governance;
   return (

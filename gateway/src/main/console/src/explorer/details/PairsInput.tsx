@@ -41,7 +41,11 @@ export function PairsInput({ pairs, onChange, add, pattern }: Props) {
             value={value}
             onChange={(event) => onChange(pairs.with(row, [name, event.target.value]))}
           />
-          <CloseButton mt={4} aria-label={`${common.remove} ${row + 1}`} onClick={() => onChange(pairs.toSpliced(row, 1))} />
+          <CloseButton
+            mt={4}
+            aria-label={`${common.remove} ${row + 1}`}
+            onClick={() => onChange(pairs.toSpliced(row, 1))}
+          />
         </Group>
       ))}
       <Button size="xs" variant="default" leftSection={<Plus />} onClick={() => onChange([...pairs, ["", ""]])}>

@@ -25,7 +25,11 @@ export function Preview({ place, file }: Props) {
   const type = file.type.replace(/;.*/, "").trim().toLowerCase();
   const isPdf = type === "application/pdf";
   // The ETag only keeps the browser from showing the picture of a replaced file.
-  const shown = { src: objectUrl(place, ["etag", file.etag]), className: "explorer-preview", onError: () => setFailed(true) };
+  const shown = {
+    src: objectUrl(place, ["etag", file.etag]),
+    className: "explorer-preview",
+    onError: () => setFailed(true),
+  };
   const player = { ...shown, controls: true, preload: "metadata", "aria-label": t.preview };
   if (file.size === 0) return null;
   if (failed) return <Remark>{t.previewFailed}</Remark>;

@@ -14,7 +14,11 @@ import { hasRepeatedName, PairsInput } from "./PairsInput";
 import { awsTarget, Part, type PartProps, Remark } from "./Part";
 
 export function Tags({ place, open }: PartProps) {
-  const query = useQuery({ queryKey: ["objects", place.bucket, "tags", place.key], queryFn: () => tagsOf(place), gcTime: 0 });
+  const query = useQuery({
+    queryKey: ["objects", place.bucket, "tags", place.key],
+    queryFn: () => tagsOf(place),
+    gcTime: 0,
+  });
   const { data } = query;
   return (
     <Part

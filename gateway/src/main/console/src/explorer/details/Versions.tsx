@@ -1,13 +1,15 @@
-import { Checkbox, Group, Menu, Text } from "@mantine/core";
-import { ArchiveRestore, Download, History, Trash2 } from "lucide-react";
+import { ActionIcon, Badge, Button, Checkbox, Group, Menu, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { ArchiveRestore, Download, Ellipsis, History, Trash2 } from "lucide-react";
 import { useState } from "react";
 import { isRefusal } from "../../api/http";
 import { usePages } from "../../api/queries";
 import { bytes, exactTime } from "../../language/format";
 import { shell } from "../../ui/Command";
 import { FormDialog } from "../../ui/Dialog";
+import { Loaded } from "../../ui/Loaded";
 import { act, showFailure } from "../../ui/notices";
+import { common } from "../../ui/texts";
 import { copyFile } from "../store/copying";
 import { deleteOne } from "../store/deleting";
 import { downloadFile } from "../store/downloads";
@@ -16,10 +18,6 @@ import { head, type Place, versioningOf } from "../store/objects";
 import { t } from "../texts";
 import { BYPASS } from "./Lock";
 import { awsTarget, Part, type PartProps, Remark } from "./Part";
-import { ActionIcon, Badge, Button } from "@mantine/core";
-import { Ellipsis } from "lucide-react";
-import { Loaded } from "../../ui/Loaded";
-import { common } from "../../ui/texts";
 
 /** The history of a file, newest first. */
 export function Versions({ place, open }: Omit<PartProps, "file">) {
@@ -97,7 +95,10 @@ function Row({ place, version, open }: Omit<PartProps, "file"> & { version: Vers
             </Menu.Item>
           )}
           {version.deleted ? (
-            <Menu.Item leftSection={<ArchiveRestore />} onClick={() => act(() => deleteOne(at.bucket, at), t.markerRemoved)}>
+            <Menu.Item
+              leftSection={<ArchiveRestore />}
+              onClick={() => act(() => deleteOne(at.bucket, at), t.markerRemoved)}
+            >
               {t.removeMarker}
             </Menu.Item>
           ) : (
@@ -117,7 +118,12 @@ function Row({ place, version, open }: Omit<PartProps, "file"> & { version: Vers
 
 function DeleteVersionDialog({ at, version, onClose }: { at: Place; version: Version; onClose: () => void }) {
   const [bypass, setBypass] = useState(false);
-  const headers = useQuery({ queryKey: ["explorer", "version", at], queryFn: () => head(at), staleTime: "static", gcTime: 0 }).data?.headers;
+  const headers = useQuery({
+    queryKey: ["explorer", "version", at],
+    queryFn: () => head(at),
+    staleTime: "static",
+    gcTime: 0,
+  }).data?.headers;
   const until = Date.parse(headers?.get("x-amz-object-lock-retain-until-date") ?? "");
   const retained = until > Date.now();
   return (

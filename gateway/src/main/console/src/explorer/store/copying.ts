@@ -53,7 +53,13 @@ export async function copyFile(from: Place, source: Head, to: Place, options: Op
     const tags = source.headers.has("x-amz-tagging-count") ? await tagsOf(from) : [];
     const tagging = tags.map((tag) => tag.map(encodeURIComponent).join("=")).join("&");
     const properties = { ...kept, ...(options.attributes ?? source.attributes) };
-    await copyInParts(origin, source.size, to, tagging ? { ...properties, "x-amz-tagging": tagging } : properties, options);
+    await copyInParts(
+      origin,
+      source.size,
+      to,
+      tagging ? { ...properties, "x-amz-tagging": tagging } : properties,
+      options,
+    );
   }
 }
 
@@ -74,7 +80,10 @@ async function copyInParts(
       options.job?.signal.throwIfAborted();
       options.job?.working(to.key, start / size);
       const number = parts.length + 1;
-      const headers = { ...origin, "x-amz-copy-source-range": `bytes=${start}-${Math.min(start + partSize, size) - 1}` };
+      const headers = {
+        ...origin,
+        "x-amz-copy-source-range": `bytes=${start}-${Math.min(start + partSize, size) - 1}`,
+      };
       const part = await s3Xml({ ...call, method: "PUT", query: { uploadId, partNumber: String(number) }, headers });
       parts.push({ PartNumber: number, ETag: text(part, "ETag") });
     }

@@ -28,14 +28,17 @@ export const de: typeof en = {
   emptyFolder: "Dieser Ordner ist leer",
   emptyText: "Ziehen Sie Dateien oder Ordner hierher, oder wählen Sie sie aus.",
   mayNotList: "Sie dürfen diesen Ordner nicht auflisten",
-  mayNotListText: "Wenn Sie auf einen bestimmten Ordner oder eine Datei in diesem Bucket zugreifen dürfen, geben Sie den Pfad ein.",
+  mayNotListText:
+    "Wenn Sie auf einen bestimmten Ordner oder eine Datei in diesem Bucket zugreifen dürfen, geben Sie den Pfad ein.",
   mayNotRead: "Sie dürfen diese Datei nicht lesen, oder sie existiert nicht.",
   mayNotSee: "Sie dürfen diese Angaben nicht sehen.",
   noSuchFile: "Diese Datei wurde gelöscht oder hat nie existiert.",
-  needsCustomerKey: "Diese Datei ist hier nicht lesbar. Sie ist vermutlich mit einem Kundenschlüssel verschlüsselt (SSE-C).",
+  needsCustomerKey:
+    "Diese Datei ist hier nicht lesbar. Sie ist vermutlich mit einem Kundenschlüssel verschlüsselt (SSE-C).",
 
   search: "Nach Präfix suchen",
-  searched: (prefix) => `Der Server hat nach Pfaden gesucht, die mit „${prefix}“ beginnen. Groß- und Kleinschreibung zählt.`,
+  searched: (prefix) =>
+    `Der Server hat nach Pfaden gesucht, die mit „${prefix}“ beginnen. Groß- und Kleinschreibung zählt.`,
   noMatch: "Kein Name beginnt so",
   noMatchText: "Die Suche schaut weder ins Innere von Namen noch in Unterordner.",
   sortByName: "Nach Name sortieren",
@@ -47,7 +50,8 @@ export const de: typeof en = {
   scanAgain: "Erneut durchsuchen",
   scanning: (n) => `Suche läuft: bisher ${files(n)}.`,
   scanStopped: (n) => `Die Suche endete nach ${files(n)}. Der Rest ist nicht erfasst.`,
-  scanComplete: (n, shown) => `Alle ${files(n)} sind sortiert, ohne Unterordner. Die ersten ${count(shown)} werden gezeigt.`,
+  scanComplete: (n, shown) =>
+    `Alle ${files(n)} sind sortiert, ohne Unterordner. Die ersten ${count(shown)} werden gezeigt.`,
 
   selection: "Auswahl",
   select: (name) => `${name} auswählen`,
@@ -56,7 +60,8 @@ export const de: typeof en = {
   clearSelection: "Auswahl aufheben",
   download: "Herunterladen",
   downloadZip: "Als ZIP herunterladen",
-  selectionTooLong: "Die Auswahl hat zu viele Namen für ein Archiv. Wählen Sie weniger aus, oder laden Sie den ganzen Ordner herunter.",
+  selectionTooLong:
+    "Die Auswahl hat zu viele Namen für ein Archiv. Wählen Sie weniger aus, oder laden Sie den ganzen Ordner herunter.",
   share: "Teilen",
   newFolder: "Neuer Ordner",
   folderExists: "Dieser Ordner existiert bereits.",
@@ -91,20 +96,24 @@ export const de: typeof en = {
   confirmation: "löschen",
   foldersGoWhole: "Ordner werden mit allen Dateien und Unterordnern gelöscht.",
   deleteUnversioned: "Dieser Bucket bewahrt keine Versionen auf. Das Löschen ist daher endgültig.",
-  deleteSuspended: "Die Versionierung ist ausgesetzt. Versionen aus der Zeit, in der sie aktiv war, bleiben; alle anderen gehen verloren.",
-  deleteUnknown: "Sie dürfen nicht sehen, ob dieser Bucket Versionen aufbewahrt. Falls nicht, ist das Löschen endgültig.",
+  deleteSuspended:
+    "Die Versionierung ist ausgesetzt. Versionen aus der Zeit, in der sie aktiv war, bleiben; alle anderen gehen verloren.",
+  deleteUnknown:
+    "Sie dürfen nicht sehen, ob dieser Bucket Versionen aufbewahrt. Falls nicht, ist das Löschen endgültig.",
   deletedFiles: (n) => `${files(n)} gelöscht.`,
   deletedKeepingVersions: (n) => `${files(n)} gelöscht. Alle Versionen bleiben.`,
   deletePermanently: "Endgültig löschen",
   purgeTitle: (what) => `${what} endgültig löschen?`,
-  purgeText: "Alle Versionen werden unwiederbringlich gelöscht. Versionen mit Aufbewahrungsfrist oder Legal Hold bleiben; ihre Dateien werden danach genannt.",
+  purgeText:
+    "Alle Versionen werden unwiederbringlich gelöscht. Versionen mit Aufbewahrungsfrist oder Legal Hold bleiben; ihre Dateien werden danach genannt.",
   deletedVersions: (n) => `${plural(n, "Version", "Versionen")} gelöscht.`,
   showDeleted: "Gelöschte Dateien zeigen",
   restore: "Wiederherstellen",
   restoring: "Wiederherstellen läuft",
   restoreDeleted: "Gelöschte Dateien wiederherstellen",
   restoreTitle: (what) => `${what} wiederherstellen?`,
-  restoreText: "Jede gelöschte Datei im Ordner und seinen Unterordnern kehrt in ihrer neuesten Version zurück, gleich wann sie gelöscht wurde. Vorhandene Dateien bleiben unverändert.",
+  restoreText:
+    "Jede gelöschte Datei im Ordner und seinen Unterordnern kehrt in ihrer neuesten Version zurück, gleich wann sie gelöscht wurde. Vorhandene Dateien bleiben unverändert.",
   restoredFiles: (n) => `${files(n)} wiederhergestellt.`,
 
   details: "Details",
@@ -117,7 +126,8 @@ export const de: typeof en = {
   metadata: "Metadaten",
   editMetadata: "Metadaten bearbeiten",
   addMetadata: "Metadaten hinzufügen",
-  metadataNote: "Beim Speichern wird die Datei auf sich selbst kopiert. Sie erhält ein neues Datum, Standard-ACL und -Sperre und bei Versionierung eine neue Version.",
+  metadataNote:
+    "Beim Speichern wird die Datei auf sich selbst kopiert. Sie erhält ein neues Datum, Standard-ACL und -Sperre und bei Versionierung eine neue Version.",
   tags: "Tags",
   editTags: "Tags bearbeiten",
   addTag: "Tag hinzufügen",
@@ -149,7 +159,9 @@ export const de: typeof en = {
   markerRemoved: "Die Löschmarkierung ist entfernt.",
   restoreVersion: "Diese Version wiederherstellen",
   versionRestored: "Eine Kopie dieser Version ist jetzt die aktuelle.",
-  restoreMayReplace: "Eine Kopie dieser Version wird die aktuelle. Ist die Versionierung nicht aktiv, ersetzt sie die Version mit der ID „null“.",
+  restoreMayReplace:
+    "Eine Kopie dieser Version wird die aktuelle. Ist die Versionierung nicht aktiv, ersetzt sie die Version mit der ID „null“.",
   deleteVersionTitle: "Diese Version endgültig löschen?",
-  deleteVersionText: (time) => `Die Version vom ${time} lässt sich danach nicht wiederherstellen. Alle anderen Versionen bleiben.`,
+  deleteVersionText: (time) =>
+    `Die Version vom ${time} lässt sich danach nicht wiederherstellen. Alle anderen Versionen bleiben.`,
 };

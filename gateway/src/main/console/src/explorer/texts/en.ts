@@ -34,7 +34,8 @@ export const en = {
   needsCustomerKey: "This file cannot be read here. It is probably encrypted with a customer's key (SSE-C).",
 
   search: "Search by prefix",
-  searched: (prefix: string) => `The server searched for paths that begin with “${prefix}”. Upper and lower case differ.`,
+  searched: (prefix: string) =>
+    `The server searched for paths that begin with “${prefix}”. Upper and lower case differ.`,
   noMatch: "No name begins like this",
   noMatchText: "The search does not look inside names or subfolders.",
   sortByName: "Sort by name",
@@ -46,7 +47,8 @@ export const en = {
   scanAgain: "Scan again",
   scanning: (n: number) => `Scanning: ${files(n)} so far.`,
   scanStopped: (n: number) => `The scan stopped after ${files(n)}. The rest is not covered.`,
-  scanComplete: (n: number, shown: number) => `Sorted all ${files(n)}, without subfolders. The top ${count(shown)} are shown.`,
+  scanComplete: (n: number, shown: number) =>
+    `Sorted all ${files(n)}, without subfolders. The top ${count(shown)} are shown.`,
 
   selection: "Selection",
   select: (name: string) => `Select ${name}`,
@@ -96,14 +98,16 @@ export const en = {
   deletedKeepingVersions: (n: number) => `Deleted ${files(n)}. All versions stay.`,
   deletePermanently: "Delete permanently",
   purgeTitle: (what: string) => `Delete ${what} permanently?`,
-  purgeText: "All versions are deleted, and cannot be restored. Versions under retention or legal hold stay, and their files are named afterwards.",
+  purgeText:
+    "All versions are deleted, and cannot be restored. Versions under retention or legal hold stay, and their files are named afterwards.",
   deletedVersions: (n: number) => `Deleted ${plural(n, "version", "versions")}.`,
   showDeleted: "Show deleted files",
   restore: "Restore",
   restoring: "Restoring",
   restoreDeleted: "Restore deleted files",
   restoreTitle: (what: string) => `Restore ${what}?`,
-  restoreText: "Every deleted file in the folder and its subfolders comes back in its newest version, however long ago it was deleted. Existing files stay as they are.",
+  restoreText:
+    "Every deleted file in the folder and its subfolders comes back in its newest version, however long ago it was deleted. Existing files stay as they are.",
   restoredFiles: (n: number) => `Restored ${files(n)}.`,
 
   details: "Details",
@@ -116,7 +120,8 @@ export const en = {
   metadata: "Metadata",
   editMetadata: "Edit metadata",
   addMetadata: "Add metadata",
-  metadataNote: "Saving copies the file onto itself. It gets a new date, the default ACL and lock, and with versioning a new version.",
+  metadataNote:
+    "Saving copies the file onto itself. It gets a new date, the default ACL and lock, and with versioning a new version.",
   tags: "Tags",
   editTags: "Edit tags",
   addTag: "Add a tag",
@@ -148,7 +153,8 @@ export const en = {
   markerRemoved: "The delete marker is removed.",
   restoreVersion: "Restore this version",
   versionRestored: "A copy of that version is now the current one.",
-  restoreMayReplace: "A copy of this version becomes the current one. Unless versioning is enabled, it replaces the version with the id “null”.",
+  restoreMayReplace:
+    "A copy of this version becomes the current one. Unless versioning is enabled, it replaces the version with the id “null”.",
   deleteVersionTitle: "Delete this version permanently?",
   deleteVersionText: (time: string) => `The version of ${time} cannot be restored afterwards. All other versions stay.`,
 };

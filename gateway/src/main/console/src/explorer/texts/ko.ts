@@ -47,7 +47,8 @@ export const ko: typeof en = {
   scanAgain: "다시 스캔",
   scanning: (n) => `스캔 중: 지금까지 ${files(n)}.`,
   scanStopped: (n) => `${files(n)}까지 스캔하고 중지했습니다. 나머지는 포함되지 않았습니다.`,
-  scanComplete: (n, shown) => `하위 폴더를 제외한 ${files(n)}를 모두 정렬했습니다. 상위 ${count(shown)}개를 표시합니다.`,
+  scanComplete: (n, shown) =>
+    `하위 폴더를 제외한 ${files(n)}를 모두 정렬했습니다. 상위 ${count(shown)}개를 표시합니다.`,
 
   selection: "선택",
   select: (name) => `${name} 선택`,
@@ -97,14 +98,16 @@ export const ko: typeof en = {
   deletedKeepingVersions: (n) => `${files(n)}를 삭제했습니다. 모든 버전은 남아 있습니다.`,
   deletePermanently: "영구 삭제",
   purgeTitle: (what) => `${what}을(를) 영구 삭제할까요?`,
-  purgeText: "모든 버전이 삭제되며 복원할 수 없습니다. 보존 기간이나 법적 보존이 적용된 버전은 남으며, 작업 후 해당 파일을 알려 드립니다.",
+  purgeText:
+    "모든 버전이 삭제되며 복원할 수 없습니다. 보존 기간이나 법적 보존이 적용된 버전은 남으며, 작업 후 해당 파일을 알려 드립니다.",
   deletedVersions: (n) => `버전 ${count(n)}개를 삭제했습니다.`,
   showDeleted: "삭제된 파일 표시",
   restore: "복원",
   restoring: "복원 중",
   restoreDeleted: "삭제된 파일 복원",
   restoreTitle: (what) => `${what}을(를) 복원할까요?`,
-  restoreText: "폴더와 하위 폴더에서 삭제된 모든 파일이 삭제 시점과 관계없이 최신 버전으로 복원됩니다. 기존 파일은 그대로 유지됩니다.",
+  restoreText:
+    "폴더와 하위 폴더에서 삭제된 모든 파일이 삭제 시점과 관계없이 최신 버전으로 복원됩니다. 기존 파일은 그대로 유지됩니다.",
   restoredFiles: (n) => `${files(n)}를 복원했습니다.`,
 
   details: "세부 정보",
@@ -117,7 +120,8 @@ export const ko: typeof en = {
   metadata: "메타데이터",
   editMetadata: "메타데이터 편집",
   addMetadata: "메타데이터 추가",
-  metadataNote: "저장하면 파일이 같은 위치에 복사됩니다. 날짜가 바뀌고 기본 ACL과 잠금이 적용되며, 버전 관리 중이면 새 버전이 생깁니다.",
+  metadataNote:
+    "저장하면 파일이 같은 위치에 복사됩니다. 날짜가 바뀌고 기본 ACL과 잠금이 적용되며, 버전 관리 중이면 새 버전이 생깁니다.",
   tags: "태그",
   editTags: "태그 편집",
   addTag: "태그 추가",
@@ -149,7 +153,8 @@ export const ko: typeof en = {
   markerRemoved: "삭제 마커를 제거했습니다.",
   restoreVersion: "이 버전 복원",
   versionRestored: "해당 버전의 사본이 현재 버전이 되었습니다.",
-  restoreMayReplace: "이 버전의 사본이 현재 버전이 됩니다. 버전 관리를 사용하지 않으면 ID가 “null”인 버전을 대체합니다.",
+  restoreMayReplace:
+    "이 버전의 사본이 현재 버전이 됩니다. 버전 관리를 사용하지 않으면 ID가 “null”인 버전을 대체합니다.",
   deleteVersionTitle: "이 버전을 영구 삭제할까요?",
   deleteVersionText: (time) => `${time} 버전은 삭제 후 복원할 수 없습니다. 다른 버전은 모두 남습니다.`,
 };

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
@@ -79,7 +80,8 @@ public final class AdminClient implements AutoCloseable {
 
     private static QueryParameters query(Map<String, ?> parameters) {
         return new QueryParameters(parameters.entrySet().stream()
-                .map(one -> new QueryParameters.Parameter(one.getKey(), String.valueOf(one.getValue())))
+                .flatMap(one -> (one.getValue() instanceof List<?> all ? all : List.of(one.getValue()))
+                        .stream().map(value -> new QueryParameters.Parameter(one.getKey(), String.valueOf(value))))
                 .toList());
     }
 

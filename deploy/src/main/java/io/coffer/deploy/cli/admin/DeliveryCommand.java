@@ -4,6 +4,7 @@ import java.io.File;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -149,6 +150,38 @@ final class DeliveryCommand extends Noun {
                     String prefix)
             throws AdminFailure {
         return send("POST", given("prefix", prefix), "buckets", bucket, "delivery", "purge");
+    }
+
+    @Command(
+            name = "archive",
+            description = "Download a folder as a ZIP archive, even if S3 reads are restricted.",
+            mixinStandardHelpOptions = true)
+    int archive(
+            @Parameters(index = "0", paramLabel = "BUCKET", description = "The bucket.") String bucket,
+            @Parameters(index = "1", paramLabel = "FILE", description = "A new file, or a directory to save it in.")
+                    String file,
+            @Option(
+                            names = "--prefix",
+                            paramLabel = "FOLDER",
+                            defaultValue = "",
+                            description = "A folder, which ends with a slash. Default: the whole bucket.")
+                    String prefix,
+            @Option(
+                            names = "--name",
+                            paramLabel = "NAME",
+                            description = "Only this file or subfolder of the folder. It may be repeated.")
+                    @Nullable
+                    List<String> names)
+            throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            client.download(
+                    Map.of("prefix", prefix, "name", Objects.requireNonNullElse(names, List.of())),
+                    SavedFile.of(new File(file), bucket + ".zip"),
+                    "buckets",
+                    bucket,
+                    "archive");
+        }
+        return 0;
     }
 
     @Command(

@@ -126,6 +126,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FORTAL    GET buckets/lab-data/delivery/address?key=k
             FOTAL     POST buckets/lab-data/delivery/purge {}
             FAL       GET buckets/lab-data/object?key=k
+            FAL       GET buckets/lab-data/archive
             FAL       POST buckets/lab-data/delivery/links {'key':'k'}
             FAL       POST buckets/lab-data/delivery/links {'prefix':'p/'}
             FORTAL    GET buckets/lab-data/delivery/links

@@ -26,6 +26,18 @@ final class AdminDownloadTest extends DeliveryFixture {
     }
 
     @Test
+    void onlyAForcedPdfIsShownInline() {
+        put("page.html", "<script></script>", "Content-Type", "text/html", "Content-Disposition", "inline");
+
+        FakeExchange shown = admin(lab, "GET buckets/media/object?key=page.html&pdf=true");
+
+        assertThat(shown.headers().all("Content-Type")).containsExactly("application/pdf");
+        assertThat(shown.headers().all("Content-Disposition")).containsExactly("inline; filename*=UTF-8''page.html");
+        assertThat(shown.headers().first("X-Content-Type-Options")).isEqualTo("nosniff");
+        has(admin(lab, ONE, "If-None-Match", "*"), 304, "");
+    }
+
+    @Test
     void aDownloadTakesAPlaceOfItsTenant() throws Exception {
         RequestPlaces places = first.identities().shares().callDownloads();
         Identity sender = new Identity.Signed(

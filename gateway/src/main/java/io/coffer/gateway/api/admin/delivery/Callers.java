@@ -11,6 +11,7 @@ import io.coffer.gateway.access.request.AccessCheck;
 import io.coffer.gateway.access.request.AccessQuestion;
 import io.coffer.gateway.access.request.Authentication;
 import io.coffer.gateway.access.request.Permit;
+import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.Target;
 import io.coffer.gateway.access.settings.Holder;
@@ -41,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Callers {
     private static final String READ = "s3:GetObject";
+    private static final String LIST = "s3:ListBucket";
 
     private final AdminParts parts;
     private final AdminScopeCheck reach;
@@ -68,6 +70,23 @@ final class Callers {
             throw NamedBuckets.missing(request);
         }
         return call;
+    }
+
+    /** The same for a caller who must be allowed to list a folder. AccessDenied. */
+    Call ofLister(AdminRequest request, String prefix) throws AdminException, RequestException {
+        Call call = ofAny(request);
+        if (call.lists(prefix)) {
+            return call;
+        }
+        if (NamedBuckets.isHidden(request, call.bucket())) {
+            throw NamedBuckets.missing(request);
+        }
+        throw lacking(LIST + " on the folder");
+    }
+
+    /** The same for a caller who is already known to see the bucket. */
+    Call ofAny(AdminRequest request) throws RequestException {
+        return at(request, buckets.any(request));
     }
 
     private Call at(AdminRequest request, Bucket bucket) throws RequestException {
@@ -135,10 +154,24 @@ final class Callers {
         @Nullable
         Permit reads(String key, @Nullable String versionId) throws RequestException {
             if (isFullOperator() && !isOfOwner()) {
-                return isDenied(key) ? null : Permit.ANY;
+                return isDenied(READ, key) ? null : Permit.ANY;
             }
             return access.ask(new AccessQuestion(
                     signed, Set.of(READ), new Target.ObjectTarget(bucket.name(), key), bucket, versionId));
+        }
+
+        /** Whether the caller may list all keys under a prefix. Policies see the query of that listing, and not the request's own. */
+        boolean lists(String prefix) throws RequestException {
+            Authentication who = new Authentication(signed.identity(), signed.payload(), signed.headers());
+            Request listing = signed.withQuery(
+                            new QueryParameters(List.of(new QueryParameters.Parameter("prefix", prefix))))
+                    .authenticated(signed.id(), who, signed.peer(), signed.nowMillis())
+                    .with(switches);
+            if (isFullOperator() && !isOfOwner()) {
+                return !isDenied(LIST, null);
+            }
+            Target target = new Target.BucketTarget(bucket.name());
+            return access.ask(new AccessQuestion(listing, Set.of(LIST), target, bucket, null)) != null;
         }
 
         /** Whether the caller may read all that is or will be under a prefix. */
@@ -150,7 +183,7 @@ final class Callers {
                 return false;
             }
             for (String key : folders.samples(signed, bucket, prefix)) {
-                if (isDenied(key)) {
+                if (isDenied(READ, key)) {
                     return false;
                 }
             }
@@ -188,13 +221,13 @@ final class Callers {
         }
 
         /** What an operator's own policies deny is denied in every account. */
-        private boolean isDenied(String key) {
+        private boolean isDenied(String action, @Nullable String key) {
             Identity.Signed who = request.caller().identity();
             String arn = Resource.InS3.of(bucket, key, who.account().tenant()).arn();
             return Evaluator.evaluate(
                                     who.principal(),
                                     who.rights(),
-                                    READ,
+                                    action,
                                     arn,
                                     request.caller().facts())
                             .outcome()

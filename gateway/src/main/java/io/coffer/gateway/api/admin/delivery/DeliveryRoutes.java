@@ -25,14 +25,14 @@ public final class DeliveryRoutes {
         HostOperations hosts = new HostOperations(parts, callers);
         LinkBooks books = new LinkBooks(parts);
         return Stream.of(
-                        host(hosts, new Downloads(parts, callers)),
+                        host(hosts, new Downloads(parts, callers), new Archives(parts, callers)),
                         links(new LinkOperations(parts, callers, hosts, books)),
                         keys(new SigningKeyOperations(parts, callers, books)))
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private static List<Route> host(HostOperations hosts, Downloads downloads) {
+    private static List<Route> host(HostOperations hosts, Downloads downloads, Archives archives) {
         Field key = Field.name("key", "The key of the object.").needed();
         return List.of(
                 route(
@@ -66,8 +66,24 @@ public final class DeliveryRoutes {
                                 "GET buckets/{bucket}/object",
                                 FULL.orOwn(READ),
                                 "Downloads an object or a range, even if S3 downloads are disabled. Every download is audited.")
-                        .query(key, Field.name("versionId", "Default: the current version."))
-                        .downloads(downloads::open));
+                        .query(
+                                key,
+                                Field.name("versionId", "Default: the current version."),
+                                Field.flag(
+                                        "pdf", "Sends it for display as application/pdf, whatever its stored type is."))
+                        .downloads(downloads::open),
+                route(
+                                "DownloadArchive",
+                                "GET buckets/{bucket}/archive",
+                                FULL.orOwn(READ),
+                                "Downloads a folder as a ZIP archive. It also needs s3:ListBucket. Objects that the caller may not read are named in SKIPPED.txt.")
+                        .query(
+                                Field.name("prefix", "The folder, with its trailing slash. Default: the whole bucket."),
+                                Field.names(
+                                        "name",
+                                        "Only these files and subfolders of the folder. A subfolder ends with a slash."),
+                                Field.flag("dryRun", "Checks the request, and sends no archive."))
+                        .downloads(archives::open));
     }
 
     private static List<Route> links(LinkOperations links) {

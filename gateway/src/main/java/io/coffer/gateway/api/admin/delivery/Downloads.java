@@ -11,7 +11,6 @@ import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.Keys;
 import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.header.VersionIds;
-import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.http.RequestHead;
 import io.coffer.gateway.core.response.S3Response;
@@ -22,6 +21,7 @@ import io.coffer.gateway.feature.delivery.Caching;
 import io.coffer.gateway.feature.delivery.ObjectServer;
 import io.coffer.gateway.feature.delivery.Terms;
 import io.coffer.gateway.feature.delivery.Visit;
+import org.jspecify.annotations.Nullable;
 
 /** Reads an object through the admin interface: as it is stored now, past the cache, and whatever the delivery policy is. Thread-safe. */
 final class Downloads {
@@ -40,32 +40,50 @@ final class Downloads {
         }
         Keys.check(key);
         String versionId = request.parameter("versionId").isEmpty() ? null : request.parameter("versionId");
+        boolean pdf = request.switchedOn("pdf");
         Callers.Call call = callers.ofReader(request, key, versionId);
+        Visit visit = visit(request.signed(), request.signed().headers());
+        S3Response object = read(parts, request, call, visit, key, versionId);
+        return new Download(visit, guarded(object, key.substring(key.lastIndexOf('/') + 1), pdf));
+    }
+
+    /** @param headers may have conditions and a range */
+    static Visit visit(Request signed, Headers headers) {
+        return new Visit(
+                new RequestHead("GET", signed.rawPath(), 1, headers, 0, true, false),
+                signed.peer(),
+                signed.id(),
+                signed.nowMillis());
+    }
+
+    /** Authorises and opens one object. The caller sends or closes its body. */
+    static S3Response read(
+            AdminParts parts,
+            AdminRequest request,
+            Callers.Call call,
+            Visit visit,
+            String key,
+            @Nullable String versionId)
+            throws AdminException, RequestException {
         Permit permit = call.reads(key, versionId);
         if (permit == null) {
             throw Callers.lacking("s3:GetObject on the object");
         }
-        Request signed = request.signed();
-        requireOffered(call, signed);
+        requireOffered(call, request.signed());
         Terms terms = new Terms(Terms.OK, Caching.NEVER, version -> {
             permit.check(version);
             call.requireKeyOf(version);
         });
-        Visit visit = new Visit(
-                new RequestHead("GET", signed.rawPath(), 1, signed.headers(), 0, true, false),
-                signed.peer(),
-                signed.id(),
-                signed.nowMillis());
         ObjectServer objects = new ObjectServer(parts.delivery().objects().at(VersionIds.of(versionId)));
         try {
-            return new Download(visit, asAttachment(objects.answer(visit, call.bucket(), key, terms), key));
+            return objects.answer(visit, call.bucket(), key, terms);
         } catch (RequestException e) {
             boolean missing = e.error() == RequestError.NO_SUCH_KEY || e.error() == RequestError.NO_SUCH_VERSION;
             throw missing && !call.mayKnowWhatIsMissing(key) ? new RequestException(RequestError.ACCESS_DENIED) : e;
         }
     }
 
-    private static void requireOffered(Callers.Call call, Request signed) throws AdminException {
+    static void requireOffered(Callers.Call call, Request signed) throws AdminException {
         Switches switches = call.switches();
         if (switches.get(Switch.ACCESS_MODE) == Choices.AccessMode.WRITE_ONLY && !call.isFullOperator()) {
             throw AdminException.denied(
@@ -79,19 +97,29 @@ final class Downloads {
         }
     }
 
-    /** A stored page must never run at the address of the admin interface. */
-    private static S3Response asAttachment(S3Response response, String key) {
-        Headers.Builder headers = new Headers.Builder()
-                .add(
-                        "Content-Disposition",
-                        "attachment; filename*=UTF-8''"
-                                + UriEncoding.component(key.substring(key.lastIndexOf('/') + 1)))
-                .add("Content-Security-Policy", "sandbox");
-        for (Header line : response.headers()) {
-            if (!line.lowerCaseName().equals("content-disposition")) {
-                headers.add(line);
-            }
-        }
+    /**
+     * A stored page must never run at the address of the admin interface. Browsers show no PDF in a sandbox, so a PDF is made harmless by its
+     * type, which they may not second-guess.
+     */
+    private static S3Response guarded(S3Response response, String name, boolean pdf) {
+        Headers.Builder headers = pdf
+                ? new Headers.Builder()
+                        .add("Content-Disposition", disposition("inline", name))
+                        .add("Content-Type", "application/pdf")
+                        .add("Content-Security-Policy", "frame-ancestors 'self'")
+                : attachment(name);
+        headers.addAll(response.headers()
+                .without(header -> header.equals("content-disposition") || (pdf && header.equals("content-type"))));
         return new S3Response(response.status(), headers.build(), response.content());
+    }
+
+    static Headers.Builder attachment(String name) {
+        return new Headers.Builder()
+                .add("Content-Disposition", disposition("attachment", name))
+                .add("Content-Security-Policy", "sandbox");
+    }
+
+    private static String disposition(String kind, String name) {
+        return kind + "; filename*=UTF-8''" + UriEncoding.component(name);
     }
 }

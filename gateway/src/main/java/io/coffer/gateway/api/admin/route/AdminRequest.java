@@ -183,6 +183,12 @@ public final class AdminRequest {
         return value == null ? "" : value;
     }
 
+    /** All values of a parameter of the query. */
+    public List<String> parameters(String name) {
+        requireDeclared(route.query(), name);
+        return http.query().all(name);
+    }
+
     /** A parameter of the query that is true or false; false when it is not there. */
     public boolean switchedOn(String name) throws AdminException {
         return switch (parameter(name)) {
@@ -223,7 +229,11 @@ public final class AdminRequest {
         Map<String, String> values = new LinkedHashMap<>();
         route.query().stream()
                 .filter(Field::audited)
-                .forEach(field -> values.put(field.name(), parameter(field.name())));
+                .forEach(field -> values.put(
+                        field.name(),
+                        field.type() == Field.Type.NAMES
+                                ? String.join(", ", parameters(field.name()))
+                                : parameter(field.name())));
         route.body().stream().filter(Field::audited).forEach(field -> putAudited(values, field));
         values.putAll(notes);
         return values;

@@ -12,7 +12,9 @@ public record Field(String name, Type type, boolean required, boolean audited, S
         FLAG,
         COUNT,
         DOCUMENT,
-        TEXTS
+        TEXTS,
+        /** A parameter of the query that may be repeated. */
+        NAMES
     }
 
     public static Field text(String name, String meaning) {
@@ -38,6 +40,10 @@ public record Field(String name, Type type, boolean required, boolean audited, S
     /** A text that names something and is no secret, so that the audit log may hold it. */
     public static Field name(String name, String meaning) {
         return new Field(name, Type.TEXT, false, true, meaning);
+    }
+
+    public static Field names(String name, String meaning) {
+        return new Field(name, Type.NAMES, false, true, meaning);
     }
 
     public Field needed() {

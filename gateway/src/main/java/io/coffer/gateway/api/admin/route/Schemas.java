@@ -104,6 +104,7 @@ final class Schemas {
             case TEXT -> typed("string");
             case FLAG -> typed("boolean");
             case COUNT -> typed("integer").put("minimum", 0);
+            case NAMES -> array(typed("string"));
             case TEXTS -> typed("object").set("additionalProperties", typed("string"));
             case DOCUMENT -> {
                 ObjectNode either = object();

@@ -1,0 +1,120 @@
+package io.coffer.gateway.api.admin.delivery;
+
+import io.coffer.common.io.PooledBuffer;
+import io.coffer.gateway.core.http.ResponseSink;
+import io.coffer.gateway.core.response.S3Response;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
+import java.util.function.LongSupplier;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * Writes bodies as the entries of an uncompressed ZIP archive, with ZIP64 where it is needed. Only {@link #finish} writes the central directory,
+ * so an archive that breaks off cannot be opened. Used by one thread.
+ */
+final class ZipSink implements AutoCloseable {
+    private final ResponseSink target;
+    private final Zip zip;
+    private final byte[] piece = new byte[ResponseSink.COPIED_BYTES];
+
+    ZipSink(ResponseSink target) {
+        this.target = target;
+        this.zip = new Zip(target);
+    }
+
+    void add(String name, long modifiedMillis, S3Response.Body body) throws IOException {
+        zip.putNextEntry(new ZipEntry(name).setLastModifiedTime(FileTime.fromMillis(modifiedMillis)));
+        body.writeTo(new Entry());
+        zip.closeEntry();
+    }
+
+    void finish() throws IOException {
+        zip.end();
+        target.finish();
+    }
+
+    @Override
+    public void close() {
+        zip.release();
+    }
+
+    /** Its {@code close} would complete the archive even after a failure, and is never called. */
+    private static final class Zip extends ZipOutputStream {
+        Zip(ResponseSink target) {
+            super(new BufferedOutputStream(new Out(target), ResponseSink.COPIED_BYTES));
+            buf = new byte[ResponseSink.COPIED_BYTES];
+            // The method STORED would need each checksum before its bytes.
+            setLevel(Deflater.NO_COMPRESSION);
+        }
+
+        void end() throws IOException {
+            finish();
+            flush();
+        }
+
+        void release() {
+            def.end();
+        }
+    }
+
+    private static final class Out extends OutputStream {
+        private final ResponseSink target;
+
+        Out(ResponseSink target) {
+            this.target = target;
+        }
+
+        @Override
+        public void write(int value) throws IOException {
+            write(new byte[] {(byte) value}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            target.write(ByteBuffer.wrap(Arrays.copyOfRange(bytes, offset, offset + length)));
+        }
+    }
+
+    /** The sink of one entry. Its end is not that of the response. */
+    private final class Entry implements ResponseSink {
+        @Override
+        public void write(PooledBuffer buffer) throws IOException {
+            ByteBuffer copy;
+            // A slow client must not hold a buffer of the pool.
+            try (buffer) {
+                copy = ByteBuffer.allocate(buffer.buffer().remaining()).put(buffer.buffer());
+            }
+            write(copy.flip());
+        }
+
+        @Override
+        public void write(ByteBuffer bytes) throws IOException {
+            ByteBuffer rest = bytes.duplicate();
+            while (rest.hasRemaining()) {
+                int length = Math.min(rest.remaining(), piece.length);
+                rest.get(piece, 0, length);
+                zip.write(piece, 0, length);
+            }
+        }
+
+        @Override
+        public void awaitTaken(LongSupplier most) throws IOException {
+            target.awaitTaken(most);
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void finish() {}
+
+        @Override
+        public void close() {}
+    }
+}

@@ -1,0 +1,343 @@
+package io.coffer.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Request;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.FilePayload;
+import io.coffer.common.suite.Suite;
+import io.coffer.it.store.RawResponse;
+import io.coffer.it.store.Store;
+import io.coffer.it.store.StoreExtension;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
+import software.amazon.awssdk.services.s3.model.EncodingType;
+import software.amazon.awssdk.services.s3.model.S3Object;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** People find, open, move, delete and restore files in the console. */
+@ExtendWith(StoreExtension.class)
+@Tag(Suite.CONSOLE)
+@Tag(Suite.CI)
+class ExplorerIT {
+    @AutoClose
+    static final Chromium CHROMIUM = new Chromium();
+
+    private final Store store;
+    private final String bucket;
+
+    ExplorerIT(Store store) {
+        this.store = store;
+        this.bucket = store.newBucket();
+    }
+
+    @Test
+    void theNewestFileOfALargeFolderIsFoundAndOpeningItCostsOneListing() {
+        IntStream.range(0, 2100).parallel().forEach(number -> put("large/%04d".formatted(number), ""));
+        put("small/one", "");
+        put("large/today", "the newest");
+        try (Console console = CHROMIUM.signedIn(store).go("/buckets/" + bucket)) {
+            List<String> small = listingsOfOpening(console, "small/", "one");
+            console.link(bucket).click();
+            List<String> large = listingsOfOpening(console, "large/", "0000");
+            assertThat(large).hasSize(1).isEqualTo(small);
+
+            console.button("Sort by size").click();
+            assertThat(console.text("Only the first 1,000 names are sorted")).isVisible();
+            console.button("Sort by date modified").click();
+            console.button("Scan the whole folder").click();
+            assertThat(console.text("Sorted all 2,101 files")).isVisible();
+            assertThat(console.page().locator("tbody a").first()).hasText("today");
+            console.assertAccessible();
+
+            console.button("Sort by name").click();
+            console.field("Search by prefix").fill("209");
+            assertThat(console.text("paths that begin with “large/209”")).isVisible();
+            assertThat(console.page().locator("tbody a")).hasCount(10);
+        }
+    }
+
+    /** The listings that are requested until a file of the folder is shown, without the folder's name. */
+    private static List<String> listingsOfOpening(Console console, String folder, String file) {
+        List<String> urls = new ArrayList<>();
+        Consumer<Request> note = request -> urls.add(request.url().replace(folder.replace("/", "%2F"), ""));
+        console.link(folder).waitFor();
+        console.page().onRequest(note);
+        console.link(folder).click();
+        console.link(file).waitFor();
+        console.page().offRequest(note);
+        return urls.stream().filter(url -> url.contains("prefix=")).toList();
+    }
+
+    @Test
+    void oddNamesAreUploadedPreviewedDownloadedAndDeleted() throws IOException {
+        String odd = "50% a+b #1.txt";
+        try (Console console = CHROMIUM.signedIn(store).go("/buckets/" + bucket)) {
+            console.button("New folder").click();
+            console.field("Name").fill("про");
+            console.button("Create").click();
+            console.link("про/").click();
+            assertThat(console.text("This folder is empty")).isVisible();
+            console.page()
+                    .locator("input[type=file]:not([webkitdirectory])")
+                    .first()
+                    .setInputFiles(new FilePayload(odd, "text/plain", "half".getBytes(StandardCharsets.UTF_8)));
+            console.link(odd).click();
+            assertThat(console.find(AriaRole.REGION, "Preview")).hasText("half");
+            console.assertAccessible();
+            Download file = console.page().waitForDownload(console.button("Download")::click);
+            assertThat(file.suggestedFilename()).isEqualTo(odd);
+            assertThat(file.path()).hasContent("half");
+
+            for (String key : List.of("про/a/../b", "про//", "про/space ", "про/bell\7\r\n")) {
+                store.request("PUT", "/" + bucket + "/" + encoded(key))
+                        .body("odd")
+                        .send();
+            }
+            console.button("Refresh").click();
+            console.link("bell␇␍␊").click();
+            assertThat(console.find(AriaRole.REGION, "Preview")).hasText("odd");
+            console.link(bucket).click();
+            Download archive = console.page().waitForDownload(() -> console.choose("про/", "Download as ZIP"));
+            try (ZipFile zip = new ZipFile(archive.path().toFile())) {
+                assertThat(zip.stream().map(ZipEntry::getName))
+                        .containsExactly("_/_", odd, "a/___/b", "bell___", "space _");
+            }
+
+            console.choose("про/", "Delete");
+            console.field("Type “delete” to confirm").fill("delete");
+            console.assertAccessible();
+            console.button("Delete").click();
+            assertThat(console.text("This bucket is empty")).isVisible();
+            assertThat(keys()).isEmpty();
+        }
+    }
+
+    @Test
+    void aMoveReplacesNothingUnaskedAndKeepsTheSourceThatFailed() {
+        put("old/a", "1");
+        put("old/b", "2");
+        put("new/b", "kept");
+        try (Console console = CHROMIUM.signedIn(store).go("/buckets/" + bucket)) {
+            console.choose("old/", "Rename or move");
+            console.field("New path").fill("old/inner");
+            assertThat(console.text("The target lies within the source")).isVisible();
+            console.field("New path").fill("new");
+            console.button("Rename").click();
+            assertThat(console.text("Moved 1 file. 1 failed")).isVisible();
+            assertThat(keys()).containsExactly("new/a", "new/b", "old/b");
+            assertThat(content("new/b")).isEqualTo("kept");
+
+            String other = store.newBucket();
+            console.choose("old/", "Rename or move");
+            console.field("Bucket").fill(other);
+            console.button("Move").click();
+            assertThat(console.link("old/")).isHidden();
+            assertThat(keys()).containsExactly("new/a", "new/b");
+            assertThat(store.request("GET", "/" + other + "/old/b").send().text())
+                    .isEqualTo("2");
+        }
+    }
+
+    @Test
+    void aUserLimitedToOnePrefixLearnsWhyAndWorksThere() {
+        put("home/ann/note.txt", "mine");
+        put("home/bob/note.txt", "his");
+        String name = store.freshName();
+        call("POST", "accounts/-/users", "{'name':'%s'}".formatted(name));
+        call("POST", "accounts/-/policies", """
+                {'name':'%1$s','document':{'Version':'2012-10-17','Statement':[
+                {'Effect':'Allow','Action':'s3:ListBucket','Resource':'arn:aws:s3:::%2$s','Condition':{'StringLike':{'s3:prefix':'home/ann/*'}}},
+                {'Effect':'Allow','Action':['s3:GetObject','s3:PutObject','s3:DeleteObject'],'Resource':'arn:aws:s3:::%2$s/home/ann/*'}]}}""".formatted(name, bucket));
+        call("PUT", "accounts/-/users/%1$s/policies/%1$s".formatted(name), "");
+        JsonNode key = call("POST", "keys", "{'account':'-','user':'%s'}".formatted(name));
+        try (Console console = CHROMIUM.open(store.adminEndpoint())
+                .signIn(key.path("accessKey").asString(), key.path("secretKey").asString())
+                .go("/buckets/" + bucket)) {
+            console.button("Why?").click();
+            assertThat(console.text("s3:ListBucket")).isVisible();
+            console.assertAccessible();
+            console.find(AriaRole.TEXTBOX, "Path").fill("home/ann");
+            console.button("Open").click();
+
+            console.choose("note.txt", "Copy");
+            console.field("New path").fill("home/bob/note2.txt");
+            console.button("Copy").click();
+            assertThat(console.button("Why?")).isVisible();
+            console.field("New path").fill("home/ann/copy.txt");
+            console.button("Copy").click();
+            console.choose("copy.txt", "Rename or move");
+            console.field("New path").fill("home/ann/moved.txt");
+            console.button("Rename").click();
+            console.link("moved.txt").click();
+            assertThat(console.page()
+                            .waitForDownload(console.button("Download")::click)
+                            .path())
+                    .hasContent("mine");
+            console.button("Edit metadata").click();
+            console.button("Add metadata").click();
+            console.field("Name 1").fill("city");
+            console.field("Value 1").fill("Zürich");
+            console.button("Save").click();
+            assertThat(console.text("Zürich")).isVisible();
+
+            console.field("Select all loaded rows").check();
+            assertThat(console.page()
+                            .waitForDownload(console.button("Download as ZIP")::click)
+                            .suggestedFilename())
+                    .isEqualTo("ann.zip");
+            console.button("Delete").click();
+            assertThat(console.text("You may not see whether this bucket keeps versions"))
+                    .isVisible();
+            console.button("Delete").click();
+            assertThat(console.text("This folder is empty")).isVisible();
+            assertThat(keys()).containsExactly("home/bob/note.txt");
+
+            console.field("Show deleted files").click();
+            assertThat(console.button("Why?")).isVisible();
+        }
+    }
+
+    @Test
+    void deletedFilesFoldersAndOlderVersionsAreRestored() {
+        enableVersioning();
+        put("trip/day/a.txt", "a");
+        put("trip/b.txt", "b");
+        put("plan.txt", "first");
+        String first = store.s3()
+                .headObject(head -> head.bucket(bucket).key("plan.txt"))
+                .versionId();
+        put("plan.txt", "second");
+        try (Console console = CHROMIUM.signedIn(store).go("/buckets/" + bucket)) {
+            console.choose("plan.txt", "Delete");
+            assertThat(console.link("plan.txt")).isHidden();
+            console.button("Undo").click();
+            console.link("plan.txt").click();
+            console.choose("version " + first, "Restore this version");
+            assertThat(console.find(AriaRole.REGION, "Preview")).hasText("first");
+            assertThat(content("plan.txt")).isEqualTo("first");
+
+            console.choose("trip/", "Delete");
+            assertThat(console.text("Deleted 2 files. All versions stay.")).isVisible();
+            assertThat(keys()).containsExactly("plan.txt");
+            console.field("Show deleted files").click();
+            assertThat(console.row("trip/")).containsText("Deleted");
+            console.assertAccessible();
+            console.choose("trip/", "Restore");
+            console.button("Restore").click();
+            assertThat(console.text("Restored 2 files.")).isVisible();
+            assertThat(keys()).containsExactly("plan.txt", "trip/b.txt", "trip/day/a.txt");
+        }
+    }
+
+    @Test
+    void storedPagesAndPicturesNeverRun() {
+        String script = "<script>localStorage.setItem('ran', 'yes')</script>";
+        put("page.html", "<h1>Hello</h1>" + script, "text/html");
+        put(
+                "logo.svg",
+                "<svg xmlns='http://www.w3.org/2000/svg' width='9' height='9'>" + script + "</svg>",
+                "image/svg+xml");
+        try (Console console = CHROMIUM.signedIn(store).go("/buckets/" + bucket)) {
+            Page page = console.page();
+            console.link("page.html").click();
+            assertThat(console.find(AriaRole.REGION, "Preview")).containsText(script);
+            console.link("logo.svg").click();
+            Locator picture = console.find(AriaRole.IMG, "Preview");
+            assertThat(picture).hasJSProperty("naturalWidth", 9);
+
+            String address = picture.getAttribute("src");
+            for (String url : List.of(address, address.replace("logo.svg", "page.html"))) {
+                page.waitForDownload(() -> page.evaluate("url => { location.href = url }", url));
+            }
+            assertThat(page.evaluate("localStorage.getItem('ran')")).isNull();
+        }
+    }
+
+    @Test
+    void theKeyboardAloneOpensSelectsDeletesAndRestores() {
+        enableVersioning();
+        put("docs/a.txt", "a");
+        try (Console console = CHROMIUM.signedIn(store).go("/buckets/" + bucket)) {
+            reach(console.link("docs/"), "Enter");
+            reach(console.link("a.txt"), "Enter");
+            assertThat(console.find(AriaRole.COMPLEMENTARY, "Details")).isFocused();
+            console.page().keyboard().press("Escape");
+            assertThat(console.link("a.txt")).isFocused();
+            reach(console.field("Select a.txt"), "Space");
+            reach(console.button("Delete"), "Enter");
+            assertThat(console.text("This folder is empty")).isVisible();
+            assertThat(keys()).isEmpty();
+
+            reach(console.field("Show deleted files"), "Space");
+            reach(console.field("Select a.txt"), "Space");
+            reach(console.button("Restore"), "Enter");
+            assertThat(console.text("Restored 1 file.")).isVisible();
+            assertThat(keys()).containsExactly("docs/a.txt");
+        }
+    }
+
+    /** Tabs to an element, and presses a key there. */
+    private static void reach(Locator target, String key) {
+        for (int i = 0; i < 80 && !Boolean.TRUE.equals(target.evaluate("it => it === document.activeElement")); i++) {
+            target.page().keyboard().press("Tab");
+        }
+        assertThat(target).isFocused();
+        target.page().keyboard().press(key);
+    }
+
+    private void enableVersioning() {
+        store.s3()
+                .putBucketVersioning(put -> put.bucket(bucket)
+                        .versioningConfiguration(versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
+    }
+
+    private void put(String key, String content) {
+        put(key, content, "text/plain");
+    }
+
+    private void put(String key, String content, String type) {
+        store.s3().putObject(put -> put.bucket(bucket).key(key).contentType(type), RequestBody.fromString(content));
+    }
+
+    private String content(String key) {
+        return store.s3().getObjectAsBytes(get -> get.bucket(bucket).key(key)).asUtf8String();
+    }
+
+    private List<String> keys() {
+        return store.s3().listObjectsV2(list -> list.bucket(bucket).encodingType(EncodingType.URL)).contents().stream()
+                .map(S3Object::key)
+                .toList();
+    }
+
+    private static String encoded(String key) {
+        return URLEncoder.encode(key, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("%2F", "/");
+    }
+
+    private JsonNode call(String method, String path, String body) {
+        RawResponse response =
+                store.admin(method, "/v1/" + path).body(body.replace('\'', '"')).send();
+        assertThat(response.status()).as(response.text()).isIn(200, 204);
+        return JsonMapper.shared().readTree(response.text());
+    }
+}
