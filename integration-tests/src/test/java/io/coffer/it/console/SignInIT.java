@@ -114,7 +114,7 @@ final class SignInIT {
             console.page().unroute("**/session/renew");
             console.assertAccessible();
             assertThat(console.field("User")).hasValue("bob");
-            console.field("Password").fill("first password");
+            console.find(AriaRole.TEXTBOX, "Password").fill("first password");
             console.button("Sign in").click();
             assertThat(console.text("The password was saved.")).isVisible();
 
@@ -138,7 +138,7 @@ final class SignInIT {
         console.page().getByRole(AriaRole.RADIOGROUP).getByText("Password").click();
         console.field("Account").fill("root");
         console.field("User").fill(user);
-        console.field("Password").fill(password);
+        console.find(AriaRole.TEXTBOX, "Password").fill(password);
         console.button("Sign in").click();
     }
 

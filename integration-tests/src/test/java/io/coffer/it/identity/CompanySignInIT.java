@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.RequestOptions;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
@@ -110,11 +111,11 @@ final class CompanySignInIT {
             slapd.start(ldap, certificate);
             slapd.addPerson("ann", "pässword 1+");
             console.go("/buckets").field("User").fill("ann");
-            console.field("Password").fill("wrong");
+            console.find(AriaRole.TEXTBOX, "Password").fill("wrong");
             console.button("Sign in").click();
             assertThat(console.text("The name or the password is wrong")).isVisible();
             console.assertAccessible();
-            console.field("Password").fill("pässword 1+");
+            console.find(AriaRole.TEXTBOX, "Password").fill("pässword 1+");
             console.button("Sign in").click();
             assertThat(console.button("Signed in as ann@root")).isVisible();
             assertThat(call(console, "GET", "v1/session", "").text())

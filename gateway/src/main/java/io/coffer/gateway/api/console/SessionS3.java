@@ -59,6 +59,9 @@ public final class SessionS3 implements FrontEnd {
     }
 
     private static Request parse(String method, String target, Headers headers) throws RequestException {
+        if (method.equals("OPTIONS")) {
+            throw new RequestException(RequestError.ACCESS_DENIED, "No other origin may use a session.");
+        }
         String[] parts = target.substring(PREFIX.length() - 1).split("\\?", 2);
         String path = parts[0];
         StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
