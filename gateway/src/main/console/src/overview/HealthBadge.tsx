@@ -1,4 +1,32 @@
-// PLACEHOLDER
+import { UnstyledButton } from "@mantine/core";
+import { Link } from "react-router";
+import { type Schema, useAdmin } from "../api/admin";
+import { useSession } from "../session/useSession";
+import { t } from "../shell/texts";
+import { State, type Tone } from "../ui/values";
+
+function summary(alarms: Schema["ListedAlarm"][] | undefined): [Tone, string] {
+  if (!alarms) return ["neutral", t.health.unknown];
+  if (alarms.some((alarm) => alarm.severity === "CRITICAL")) return ["bad", t.health.critical];
+  return alarms.length ? ["warning", t.health.warnings(alarms.length)] : ["good", t.health.healthy];
+}
+
+/** The state of the cluster, for operators. After a failed refresh it is unknown, because an old green light would mislead. */
 export function HealthBadge() {
-  return null;
+  const enabled = useSession().may("GetHealth");
+  const { data, error, isFetched } = useAdmin("get", "/v1/health", undefined, { enabled, refetchInterval: 20_000 });
+  if (!enabled || !isFetched) return null;
+  const [tone, word] = summary(error ? undefined : data?.alarms);
+  return (
+    <UnstyledButton
+      component={Link}
+      to="/overview"
+      display="flex"
+      flex="none"
+      py={4}
+      aria-label={`${t.cluster}: ${word}`}
+    >
+      <State tone={tone}>{word}</State>
+    </UnstyledButton>
+  );
 }

@@ -1,4 +1,35 @@
-// PLACEHOLDER
+import "./overview.css";
+import { SimpleGrid } from "@mantine/core";
+import { useAdmin } from "../api/admin";
+import { Loaded } from "../ui/Loaded";
+import { Page } from "../ui/Page";
+import { Alarms } from "./Alarms";
+import { Capacity } from "./Capacity";
+import { History } from "./History";
+import { POLLING } from "./polling";
+import { RunningJobs } from "./RunningJobs";
+import { Tolerance } from "./Tolerance";
+import { t } from "./texts";
+
 export default function Overview() {
-  return null;
+  const health = useAdmin("get", "/v1/health", undefined, POLLING);
+  return (
+    <Page title={t.overview}>
+      <Loaded query={health} height={236}>
+        {({ alarms, tolerance, capacity }) => (
+          <>
+            {(alarms.length > 0 || !health.error) && <Alarms alarms={alarms} />}
+            {capacity && (
+              <SimpleGrid cols={{ base: 1, md: 3 }}>
+                <Tolerance tolerance={tolerance} />
+                <Capacity capacity={capacity} />
+                <RunningJobs />
+              </SimpleGrid>
+            )}
+          </>
+        )}
+      </Loaded>
+      <History />
+    </Page>
+  );
 }

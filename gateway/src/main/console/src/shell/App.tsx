@@ -1,7 +1,7 @@
 import { MantineProvider } from "@mantine/core";
 import { Notifications } from "@mantine/notifications";
 import { QueryClientProvider } from "@tanstack/react-query";
-import { useMemo } from "react";
+import { useEffect, useMemo } from "react";
 import { HashRouter } from "react-router";
 import { queries } from "../api/queries";
 import { useBranding } from "../branding/useBranding";
@@ -19,8 +19,12 @@ export function App() {
 
 /** Pages are addressed behind the `#`, so that the server and proxies need to know none of them. */
 function Themed() {
-  const { accent } = useBranding();
+  const { accent, logo, known } = useBranding();
   const theme = useMemo(() => themeWith(accent), [accent]);
+  useEffect(() => {
+    if (known) document.querySelector("link[rel=icon]")?.setAttribute("href", logo);
+  }, [known, logo]);
+  if (!known) return null;
   return (
     <MantineProvider theme={theme} cssVariablesResolver={variables} defaultColorScheme="auto">
       <Notifications position="bottom-left" />

@@ -10,6 +10,12 @@ export const de: typeof en = {
   profiles: "Profile",
   auditLog: "Audit-Protokoll",
   cluster: "Cluster",
+  health: {
+    healthy: "In Ordnung",
+    unknown: "Unbekannt",
+    critical: "Kritisch",
+    warnings: (alarms) => `${alarms} ${alarms === 1 ? "Warnung" : "Warnungen"}`,
+  },
   overview: "Übersicht",
   hardware: "Hardware",
   protection: "Datensicherheit",

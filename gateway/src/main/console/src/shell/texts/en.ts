@@ -8,6 +8,12 @@ export const en = {
   profiles: "Profiles",
   auditLog: "Audit log",
   cluster: "Cluster",
+  health: {
+    healthy: "Healthy",
+    unknown: "Unknown",
+    critical: "Critical",
+    warnings: (alarms: number) => `${alarms} ${alarms === 1 ? "warning" : "warnings"}`,
+  },
   overview: "Overview",
   hardware: "Hardware",
   protection: "Protection",

@@ -10,6 +10,12 @@ export const ko: typeof en = {
   profiles: "프로필",
   auditLog: "감사 로그",
   cluster: "클러스터",
+  health: {
+    healthy: "정상",
+    unknown: "알 수 없음",
+    critical: "심각",
+    warnings: (alarms) => `경고 ${alarms}건`,
+  },
   overview: "개요",
   hardware: "하드웨어",
   protection: "데이터 보호",

@@ -83,7 +83,7 @@ final class HardwareAlarms {
     /** Disks fill together, so one alarm names the fullest and counts the others. */
     private void fullestDisk() {
         List<Disk> disks = found.disks().stream()
-                .filter(disk -> disk.state() == Disk.State.HEALTHY && Capacity.fill(disk) >= NEARLY_FULL)
+                .filter(disk -> disk.state() == Disk.State.HEALTHY && isNearlyFull(disk))
                 .sorted(Comparator.comparingDouble(Capacity::fill).reversed())
                 .toList();
         if (!disks.isEmpty()) {
@@ -93,6 +93,13 @@ final class HardwareAlarms {
             String others = disks.size() == 1 ? "" : " It is the fullest of " + disks.size() + " nearly full disks.";
             add(AlarmKind.DISK_NEARLY_FULL, worst, problem + others, MAKE_ROOM);
         }
+    }
+
+    /** A file system that mostly holds other files is no concern while the store could still double its share of it. */
+    private boolean isNearlyFull(Disk disk) {
+        boolean mayDouble = found.dataservers().of(disk.node()).orElse(List.of()).stream()
+                .anyMatch(status -> status.disk().equals(disk.id()) && status.liveBytes() < disk.freeBytes());
+        return disk.isNearlyFull() || Capacity.fill(disk) >= NEARLY_FULL && !mayDouble;
     }
 
     private void forecast() {

@@ -20,10 +20,10 @@ public final class Wording {
 
     /** The node of a single-node deployment has no name. */
     static String of(Node node) {
-        String host = node.location().substring(node.location().lastIndexOf('/') + 1);
         if (node.name().isEmpty()) {
-            return host.isEmpty() ? "this server" : host;
+            return "this server";
         }
+        String host = node.location().substring(node.location().lastIndexOf('/') + 1);
         return host.isEmpty() || host.equals(node.name()) ? node.name() : node.name() + " (host " + host + ")";
     }
 

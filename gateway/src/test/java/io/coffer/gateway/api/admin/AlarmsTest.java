@@ -164,6 +164,15 @@ final class AlarmsTest extends AdminFixture {
     }
 
     @Test
+    void anEmptyStoreOnABusyFileSystemIsNearlyFullOnlyAtTheEnd() {
+        diskStatuses.add(status(0, Disk.State.HEALTHY, ""));
+        set(0, Disk.State.HEALTHY, 50);
+        expect();
+        set(0, Disk.State.HEALTHY, 10);
+        expect(AlarmKind.DISK_NEARLY_FULL);
+    }
+
+    @Test
     void eachNodeThatStopsMakesItWorse() {
         stop(0);
         assertThat(expect(AlarmKind.NODE_DOWN, AlarmKind.REPAIR_BLOCKED, AlarmKind.VOLUMES_DEGRADED)

@@ -1,0 +1,17 @@
+export const en = {
+  branding: "Branding",
+  purpose: "Everybody sees this name, logo and colour in the console, also before signing in.",
+  editBranding: "Edit the branding",
+  productName: "Product name",
+  accent: "Accent colour",
+  accentHint: "Very light and very dark colours are adjusted, so that text stays readable.",
+  accentFormat: "Write the colour like #0b7285.",
+  pickColor: "Pick a colour",
+  logo: "Logo",
+  logoHint: (size: string) => `PNG, JPEG, WebP or SVG, up to ${size}. It is also the icon of the browser's tab.`,
+  logoTooLarge: "This file is too large.",
+  chooseFile: "Choose a file",
+  preview: "Preview",
+  reset: "Restore the default",
+  wasReset: "The default branding was restored.",
+};

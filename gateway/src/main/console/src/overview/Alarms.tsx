@@ -1,0 +1,82 @@
+import { Box, Button, Group, Paper, Text } from "@mantine/core";
+import { ArrowRight, CircleCheck } from "lucide-react";
+import { useState } from "react";
+import { Link } from "react-router";
+import type { Schema } from "../api/admin";
+import { address } from "../ui/useParameter";
+import { State } from "../ui/values";
+import { t } from "./texts";
+
+type Alarm = Schema["ListedAlarm"];
+
+const SHOWN_AT_FIRST = 5;
+
+const HARDWARE = { label: t.open.hardware, path: "/hardware" };
+const BACKUPS = { label: t.open.backups, path: "/backups" };
+const CERTIFICATES = { label: t.open.certificates, path: "/system/certificates" };
+const JOBS = { label: t.open.jobs, path: "/system/jobs" };
+
+/** The pages on which the remedies are applied. All other alarms concern the hardware. */
+const PAGES: Partial<Record<Alarm["kind"], typeof HARDWARE>> = {
+  BACKUP_FAILED: BACKUPS,
+  BACKUP_OVERDUE: BACKUPS,
+  CERTIFICATE_EXPIRED: CERTIFICATES,
+  CERTIFICATE_EXPIRING: CERTIFICATES,
+  JOB_FAILING: JOBS,
+  ROOT_KEY_UNUSABLE: JOBS,
+  UPGRADE_UNFINISHED: { label: t.open.upgrade, path: "/system/upgrade" },
+};
+
+function pageOf({ kind, diskId, nodeId }: Alarm) {
+  const disk = diskId && { label: t.open.disk, path: address("/hardware", { disk: diskId }) };
+  const node = nodeId && { label: t.open.node, path: address("/hardware", { node: nodeId }) };
+  return PAGES[kind] ?? (disk || node || HARDWARE);
+}
+
+export function Alarms({ alarms }: { alarms: Alarm[] }) {
+  const [expanded, setExpanded] = useState(false);
+  return (
+    <Paper component="section" aria-label={t.alarms} withBorder className="alarms">
+      {alarms.length === 0 && (
+        <Group gap="xs" px="md" py="sm" wrap="nowrap">
+          <CircleCheck color="var(--mantine-color-green-text)" />
+          <Text>
+            <b>{t.noAlarms}</b> {t.noAlarmsText}
+          </Text>
+        </Group>
+      )}
+      <ul>
+        {(expanded ? alarms : alarms.slice(0, SHOWN_AT_FIRST)).map((alarm) => (
+          <AlarmItem key={alarm.kind + alarm.diskId + alarm.subject + alarm.problem} alarm={alarm} />
+        ))}
+      </ul>
+      {alarms.length > SHOWN_AT_FIRST && (
+        <Button variant="subtle" size="xs" m="xs" aria-expanded={expanded} onClick={() => setExpanded(!expanded)}>
+          {expanded ? t.showFewer : t.showAll(alarms.length)}
+        </Button>
+      )}
+    </Paper>
+  );
+}
+
+function AlarmItem({ alarm }: { alarm: Alarm }) {
+  const { label, path } = pageOf(alarm);
+  return (
+    <Group component="li" px="md" py="sm" gap="sm" align="flex-start">
+      <Box miw={84}>
+        <State tone={alarm.severity === "CRITICAL" ? "bad" : "warning"}>{t.severities[alarm.severity]}</State>
+      </Box>
+      <Box flex="1 1 300px" className="wraps">
+        <Text>
+          <b>{t.kinds[alarm.kind]}</b> · {alarm.subject}
+        </Text>
+        <Text c="dimmed">
+          {alarm.problem} {alarm.remedy}
+        </Text>
+      </Box>
+      <Button component={Link} to={path} variant="default" size="xs" rightSection={<ArrowRight />}>
+        {label}
+      </Button>
+    </Group>
+  );
+}

@@ -1,0 +1,51 @@
+import { Anchor, Progress } from "@mantine/core";
+import { Link } from "react-router";
+import type { Schema } from "../api/admin";
+import { bytes, date, percent } from "../language/format";
+import { Section } from "../ui/Page";
+import { address } from "../ui/useParameter";
+import { Facts } from "../ui/values";
+import { t } from "./texts";
+
+function forecast({ dailyGrowthBytes, expectedFull }: Schema["CapacityReport"]): string {
+  if (dailyGrowthBytes === null) return t.noForecastYet;
+  return expectedFull ? t.around(date(expectedFull)) : t.notFullSoon;
+}
+
+export function Capacity({ capacity }: { capacity: Schema["CapacityReport"] }) {
+  const { totalBytes, freeBytes, usableBytes, fullestDisk, fullestDiskId, fullestDiskPercent } = capacity;
+  const used = totalBytes - freeBytes;
+  const growth = capacity.dailyGrowthBytes ? t.growth(bytes(capacity.dailyGrowthBytes)) : undefined;
+  const fullest = (
+    <Anchor component={Link} to={address("/hardware", { disk: fullestDiskId })} title={fullestDisk}>
+      {percent(fullestDiskPercent / 100)}
+    </Anchor>
+  );
+  return (
+    <Section title={t.capacity}>
+      <div>
+        <p className="headline">
+          {bytes(used)} <small>{t.usedOf(bytes(totalBytes))}</small>
+        </p>
+        <Progress
+          mt={6}
+          size="sm"
+          value={totalBytes ? Math.round((100 * used) / totalBytes) : 0}
+          aria-label={t.usedSpace}
+        />
+      </div>
+      <Facts
+        facts={[
+          [
+            t.full,
+            <span key="full" title={growth}>
+              {forecast(capacity)}
+            </span>,
+          ],
+          [t.roomForObjects, bytes(usableBytes)],
+          fullestDiskId !== "" && [t.fullestDisk, fullest],
+        ]}
+      />
+    </Section>
+  );
+}

@@ -1,0 +1,68 @@
+import { Anchor, Group, Progress, Stack, Text } from "@mantine/core";
+import { Link } from "react-router";
+import { type Schema, useAdmin } from "../api/admin";
+import { bytes, count, relativeTime } from "../language/format";
+import { Loaded } from "../ui/Loaded";
+import { Section } from "../ui/Page";
+import { POLLING } from "./polling";
+import { t } from "./texts";
+
+const endOf = (time: string) => (Date.parse(time) ? t.ends(relativeTime(time)) : t.endUnknown);
+
+/** The jobs that are running or paused, and repair, which the dataservers do. */
+export function RunningJobs() {
+  const jobs = useAdmin("get", "/v1/jobs", undefined, POLLING);
+  const repair = useAdmin("get", "/v1/repair", undefined, POLLING).data;
+  const repairing = repair && repair.repair !== "DONE";
+  const link = (
+    <Anchor component={Link} to="/system/jobs">
+      {t.allJobs}
+    </Anchor>
+  );
+  return (
+    <Section title={t.runningJobs} actions={link}>
+      {repairing && (
+        <Work
+          name={t.repair}
+          end={repair.repair === "HELD_UP" ? t.blocked : endOf(repair.expectedEnd)}
+          detail={repair.leftBytes > 0 ? t.repairLeft(bytes(repair.leftBytes), bytes(repair.bytesPerSecond)) : ""}
+        />
+      )}
+      <Loaded query={jobs} height={40}>
+        {({ items }) => {
+          const active = items.filter(({ state }) => state === "RUNNING" || state === "PAUSED");
+          if (active.length === 0 && !repairing) return <Text c="dimmed">{t.noJobs}</Text>;
+          return active.map((job) => <Job key={job.name} job={job} />);
+        }}
+      </Loaded>
+    </Section>
+  );
+}
+
+function Job({ job: { name, state, done, total, unit, expectedEnd } }: { job: Schema["ListedJob"] }) {
+  return (
+    <Work
+      name={name}
+      end={state === "PAUSED" ? t.paused : endOf(expectedEnd)}
+      detail={done > 0 && total === 0 ? `${count(done)} ${unit}` : ""}
+      share={total > 0 ? done / total : undefined}
+    />
+  );
+}
+
+function Work({ name, end, detail, share }: { name: string; end: string; detail: string; share?: number }) {
+  return (
+    <Stack gap={4}>
+      <Group justify="space-between" gap="xs">
+        <Text fw={500}>{name}</Text>
+        <Text c="dimmed">{end}</Text>
+      </Group>
+      {share !== undefined && <Progress size="sm" value={Math.round(100 * share)} aria-label={name} />}
+      {detail && (
+        <Text size="xs" c="dimmed">
+          {detail}
+        </Text>
+      )}
+    </Stack>
+  );
+}

@@ -1,0 +1,82 @@
+import type UPlot from "uplot";
+import { locale } from "../language/catalogue";
+import type { Figure } from "./figures";
+
+export const PLOT_HEIGHT = 124;
+
+const DAY = 86_400;
+
+const powers = (base: number, from: number, to: number) =>
+  Array.from({ length: to - from }, (_, index) => base ** (from + index));
+const decimal = (from: number) => powers(10, from, 14).flatMap((power) => [power, 2 * power, 5 * power]);
+
+/** The permitted distances between the lines of the grid. */
+const STEPS = { binary: powers(2, 0, 62), whole: decimal(0), fractional: decimal(-6) };
+
+function gridLines(steps: number[], max: number): number[] {
+  const step = steps.find((size) => max / size < 4) ?? max;
+  return [0, step, 2 * step, 3 * step].filter((value) => value <= max);
+}
+
+function timeLabels(ticks: number[], step: number): string[] {
+  const parts: Intl.DateTimeFormatOptions =
+    step < DAY ? { timeStyle: "short" } : { month: "short", [step < 28 * DAY ? "day" : "year"]: "numeric" };
+  const format = new Intl.DateTimeFormat(locale, parts);
+  return ticks.map((seconds) => format.format(seconds * 1000));
+}
+
+/** A value between two gaps has no line, so it gets a dot. */
+function loneValues(plot: UPlot, series: number): number[] {
+  const values = Array.from(plot.data[series] ?? []);
+  const isGap = (index: number) => typeof values[index] !== "number";
+  return [...values.keys()].filter((index) => !isGap(index) && isGap(index - 1) && isGap(index + 1));
+}
+
+/** The look of a chart. A canvas knows no CSS variables, so their values are read when it is drawn. */
+export function plotOptions(
+  figure: Figure,
+  width: number,
+  scheme: "light" | "dark",
+  onPoint: (index: number | undefined) => void,
+): UPlot.Options {
+  const style = getComputedStyle(document.body);
+  const color = (variable: string) => () => style.getPropertyValue(variable);
+  const axis = { stroke: color("--mantine-color-dimmed"), font: `11px ${style.fontFamily}`, ticks: { show: false } };
+  const tint = (variable: string) => () =>
+    `color-mix(in srgb, ${color(variable)()} ${scheme === "dark" ? 14 : 9}%, transparent)`;
+  return {
+    width,
+    height: PLOT_HEIGHT,
+    padding: [12, 8, 0, 0],
+    legend: { show: false },
+    cursor: { y: false, drag: { x: false }, sync: { key: "history" }, points: { size: 6 } },
+    hooks: { setCursor: [(plot) => onPoint(plot.cursor.idx ?? undefined)] },
+    scales: { y: { range: (_, __, max) => [0, max ? max * 1.1 : 1] } },
+    axes: [
+      {
+        ...axis,
+        size: 26,
+        gap: 6,
+        space: 72,
+        grid: { show: false },
+        values: (_, ticks, __, ___, step) => timeLabels(ticks, step),
+      },
+      {
+        ...axis,
+        size: (_, labels) => 12 + 6.2 * Math.max(4, ...(labels ?? []).map((label) => label.length)),
+        grid: { stroke: color("--subtle"), width: 1 },
+        splits: (_, __, ___, max) => gridLines(STEPS[figure.steps], max),
+        values: (_, ticks) => ticks.map((tick) => (tick ? (figure.axisFormat ?? figure.format)(tick) : "0")),
+      },
+    ],
+    series: [
+      {},
+      ...figure.lines.map((line, index) => ({
+        stroke: color(line.color),
+        width: index === 0 ? 1.5 : 1,
+        fill: index === 0 ? tint(line.color) : undefined,
+        points: { show: false, size: 4, fill: color(line.color), filter: loneValues },
+      })),
+    ],
+  };
+}
