@@ -1,4 +1,109 @@
-// PLACEHOLDER
+import { Anchor, Button, Group } from "@mantine/core";
+import { Activity, Pause, Play, Search, SearchX } from "lucide-react";
+import { useState } from "react";
+import { Route, Routes } from "react-router";
+import { useAdmin } from "../api/admin";
+import { rowsOf } from "../api/queries";
+import { FilterInput } from "../audit/FilterInput";
+import { Omissions } from "../audit/Omissions";
+import { senderOf } from "../audit/sender";
+import { t as audit } from "../audit/texts";
+import { locale } from "../language/catalogue";
+import { bytes } from "../language/format";
+import { AsCommand, shell } from "../ui/Command";
+import { type Column, DataTable } from "../ui/DataTable";
+import { useDialog } from "../ui/Dialog";
+import { Empty } from "../ui/Empty";
+import { Page } from "../ui/Page";
+import { address, useParameter } from "../ui/useParameter";
+import { Name, State } from "../ui/values";
+import { operationOf, type Request, RequestDialog, Status, took } from "./RequestDialog";
+import { t } from "./texts";
+
+type Kind = keyof typeof t.kinds;
+
+const TABS: { kind: Kind; path: string }[] = [
+  { kind: "recent", path: "" },
+  { kind: "slow", path: "/slow" },
+  { kind: "refused", path: "/refused" },
+];
+const POLL_MILLIS = 2000;
+const SHOWN = 250;
+const clock = new Intl.DateTimeFormat(locale, { timeStyle: "medium", hour12: false });
+const day = new Intl.DateTimeFormat(locale, { month: "short", day: "numeric" });
+
 export default function Requests() {
-  return null;
+  return (
+    <Routes>
+      {TABS.map(({ kind, path }) => (
+        <Route key={kind} path={path} element={<RequestsOf kind={kind} />} />
+      ))}
+    </Routes>
+  );
+}
+
+function RequestsOf({ kind }: { kind: Kind }) {
+  const [text] = useParameter("text");
+  const [paused, setPaused] = useState(false);
+  const [dialog, open] = useDialog();
+  const query = useAdmin(
+    "get",
+    "/v1/requests",
+    { params: { query: { kind, text, limit: SHOWN } } },
+    { refetchInterval: paused || dialog ? false : POLL_MILLIS, refetchOnReconnect: false, gcTime: 0 },
+  );
+  const actions = (
+    <Group gap="sm">
+      <State tone={paused || query.error ? "neutral" : "good"}>{paused ? t.paused : t.updating}</State>
+      <Button variant="default" leftSection={paused ? <Play /> : <Pause />} onClick={() => setPaused(!paused)}>
+        {paused ? t.resume : t.pause}
+      </Button>
+    </Group>
+  );
+  const tabs = TABS.map((tab) => ({ title: t.kinds[tab.kind].tab, to: address(`/requests${tab.path}`, { text }) }));
+  const show = (request: Request) => open((close) => <RequestDialog request={request} onClose={close} />);
+  return (
+    <Page title={t.title} description={t.kinds[kind].about} actions={actions} tabs={tabs}>
+      <FilterInput name="text" aria-label={t.filter} placeholder={t.filterHint} leftSection={<Search />} maw={420} />
+      <AsCommand command={shell("coffer admin request list", `--kind=${kind}`, text && `--text=${text}`)} />
+      <Omissions omissions={query.data?.omissions ?? []} />
+      <DataTable
+        label={t.title}
+        rows={rowsOf(query, (list) => list.items)}
+        rowKey={(request) => request.request}
+        columns={columns(kind, show)}
+        empty={<Empty icon={text ? SearchX : Activity} title={text ? t.noMatch : t.kinds[kind].empty} text={t.emptyText} />}
+      />
+      {dialog}
+    </Page>
+  );
+}
+
+function columns(kind: Kind, show: (request: Request) => void): Column<Request>[] {
+  const refused = kind === "refused";
+  const measures: Column<Request>[] = [
+    { title: t.size, width: 96, alignRight: true, wideOnly: true, cell: (request) => bytes(request.receivedBytes + request.sentBytes) },
+    { title: t.duration, width: 96, alignRight: true, wideOnly: kind !== "slow", cell: took },
+  ];
+  return [
+    { title: audit.time, width: 88, wideOnly: true, cell: ({ time }) => <time dateTime={time}>{when(new Date(time))}</time> },
+    {
+      title: audit.operation,
+      width: 140,
+      cell: (request) => (
+        <Anchor component="button" maw="100%" truncate onClick={() => show(request)}>
+          {operationOf(request)}
+        </Anchor>
+      ),
+    },
+    { title: audit.sender, width: 140, wideOnly: true, cell: (request) => <Name>{senderOf(request)}</Name> },
+    { title: audit.target, wideOnly: refused, cell: (request) => <Name>{request.target}</Name> },
+    { title: t.status, width: 96, wideOnly: kind !== "recent", cell: (request) => <Status request={request} /> },
+    ...(refused ? [{ title: audit.reason, cell: ({ why }: Request) => <span title={why}>{why}</span> }] : measures),
+  ];
+}
+
+/** The time of day, or the date of a request from before today. */
+function when(time: Date): string {
+  return (time.toDateString() === new Date().toDateString() ? clock : day).format(time);
 }

@@ -39,6 +39,7 @@ import io.coffer.gateway.core.switches.SigV2;
 import io.coffer.gateway.feature.delivery.DeliveryAccess;
 import io.coffer.gateway.feature.delivery.ObjectServer;
 import io.coffer.gateway.feature.delivery.PublicAddresses;
+import io.coffer.gateway.feature.inspect.RecentRequests;
 import io.coffer.gateway.feature.website.AnonymousVisitors;
 import io.coffer.gateway.feature.website.SiteRules;
 import io.coffer.gateway.store.placement.UsableSpace;
@@ -100,9 +101,12 @@ final class ApiLayer {
 
     private S3Service s3() {
         KeyUses uses = access.identities.uses();
+        RecentRequests recent = features.inspection.requests();
         RequestObserver observer = request -> {
             observers.answered(request);
-            uses.note(request.identity(), request.remote(), "s3", parts.clock().millis());
+            long now = parts.clock().millis();
+            uses.note(request.identity(), request.remote(), "s3", now);
+            recent.note(request, now);
         };
         return new S3Service(
                 settings.s3(),
@@ -222,6 +226,7 @@ final class ApiLayer {
                 access.profiles,
                 store.keys,
                 features.rewraps,
+                features.inspection,
                 new DeliveryParts(
                         features.stored,
                         features.deliveryAccess,

@@ -12,6 +12,7 @@ import io.coffer.gateway.feature.domain.Domains;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.history.History;
+import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -22,6 +23,7 @@ final class FeatureLayer {
     final KeyRewraps rewraps;
     final AccessLogs accessLogs;
     final Domains domains;
+    final Inspection inspection;
     final StoredObjects stored;
     final ObjectCache cache;
     final DeliveryAccess deliveryAccess;
@@ -54,6 +56,7 @@ final class FeatureLayer {
                 clock,
                 parts.random()));
         domains = new Domains(metadata, parts.sealer().sealer(), access.hosts, clock);
+        inspection = Inspection.of(parts.local(), parts.sealer().sealer());
         stored = new StoredObjects(store.objects, store.keys);
         cache = new ObjectCache(stored, settings.cache(), clock, Ticker.SYSTEM);
         deliveryAccess = new DeliveryAccess(new StoredOwners(access.blocks), store.keys, clock);

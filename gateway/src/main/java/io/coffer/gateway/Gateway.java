@@ -11,6 +11,7 @@ import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metric.Measured;
 import io.coffer.common.metric.MetricSet;
+import io.coffer.common.relay.Relay;
 import io.coffer.gateway.access.auth.AuthSettings;
 import io.coffer.gateway.access.auth.SecretSealer;
 import io.coffer.gateway.access.browser.ConsoleSettings;
@@ -36,6 +37,7 @@ import io.coffer.gateway.feature.delivery.cache.CacheSettings;
 import io.coffer.gateway.feature.domain.DomainWatch;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.history.ObjectCensus;
+import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.store.extent.RepairRequests;
 import io.coffer.gateway.store.extent.StandInRounds;
 import io.coffer.gateway.store.kms.RootKeys;
@@ -86,6 +88,7 @@ public final class Gateway implements Measured {
             BufferPool buffers,
             RequestObserver observer,
             AuditLog audit,
+            Inspection.Local local,
             Outbound outbound,
             Sources federation,
             Supplier<Optional<String>> readiness,
@@ -242,6 +245,11 @@ public final class Gateway implements Measured {
                 features.history.finish();
             }
         };
+    }
+
+    /** Answers the questions of other nodes about this one's audit log and requests. */
+    public Relay.Responder responder() {
+        return features.inspection.responder();
     }
 
     public AccessLogs accessLogs() {

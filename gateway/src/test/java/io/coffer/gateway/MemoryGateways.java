@@ -32,6 +32,7 @@ import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.core.switches.Level;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
+import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.store.kms.LocalRootKey;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.object.ObjectWriter;
@@ -102,6 +103,7 @@ public final class MemoryGateways implements AutoCloseable {
                         BufferPool.ofCount(BufferPool.DEFAULT_BUFFER_BYTES, 8),
                         _ -> {},
                         AuditLog.NONE,
+Inspection.Local.ALONE,
                         Outbound.DEFAULT,
                         Sources.NONE,
                         Optional::empty,

@@ -33,6 +33,7 @@ import io.coffer.metaserver.rpc.ImagesRpc;
 import io.coffer.metaserver.rpc.MapFeed;
 import io.coffer.metaserver.rpc.MetadataEndpoint;
 import io.coffer.metaserver.rpc.MetadataRpc;
+import io.coffer.metaserver.rpc.RelayRpc;
 import io.coffer.metaserver.rpc.RemoteGroupHost;
 import io.grpc.BindableService;
 import io.grpc.ServerBuilder;
@@ -161,7 +162,10 @@ final class ClusterMember implements Closeable {
         services.add(metadata);
         services.add(new GroupsRpc(here));
         services.add(new ImagesRpc(parts.images()));
+        RelayRpc relay = new RelayRpc();
+        services.add(relay);
         opened.push(MetadataEndpoint.open(builder, services));
+        opened.push(relay);
         opened.push(metadata);
         opened.push(parts.feed());
         opened.push(this::handOver);

@@ -61,6 +61,7 @@ public enum JobKind {
             Pause.REFUSED,
             "",
             "Registers a dataserver again after a restore of the metadata."),
+    RELAY(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Listens at the metaservers for the questions of other nodes."),
     REPAIR_WATCH(Ownership.LEADER, Pause.REFUSED, "", "Computes the rate and expected end of repair."),
     RETURNED_DISK_SCAN(
             Ownership.LEADER,
@@ -119,9 +120,9 @@ public enum JobKind {
         return pause == Pause.ALLOWED;
     }
 
-    /** False for the jobs of dataservers, which have no access to named values. */
+    /** False for the jobs of dataservers, which have no access to named values, and for the upkeep of connections. */
     public boolean isReported() {
-        return this != REGISTRATION;
+        return this != REGISTRATION && this != RELAY;
     }
 
     /** The unit of its progress; empty if it reports none. */

@@ -12,6 +12,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.job.Scheduler;
 import io.coffer.common.metadata.MetadataClient;
 import io.coffer.common.metadata.remote.Connector;
+import io.coffer.common.relay.RelayClient;
 import io.coffer.common.rpc.CertificateAuthority;
 import io.coffer.common.rpc.CertificateRenewal;
 import io.coffer.common.rpc.ClusterTls;
@@ -254,7 +255,14 @@ final class JoinedNode implements AutoCloseable {
             ChunkStores stores, Supplier<ClusterMap> map, String defaultPolicy, RootKeys rootKeys)
             throws StartException {
         return new GatewayRole.Parts(
-                stores, map, defaultPolicy, clusterKey(), rootKeys, directory, () -> Optional.of(identity()));
+                stores,
+                map,
+                defaultPolicy,
+                clusterKey(),
+                rootKeys,
+                directory,
+                new RelayClient(identity().node(), connector(), map),
+                () -> Optional.of(identity()));
     }
 
     /** The metaservers to begin with. */

@@ -5,6 +5,7 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.rpc.NodeIdentity;
+import io.coffer.common.relay.Relay;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.deploy.config.GatewaySettings;
 import io.coffer.deploy.config.ProgramVersion;
@@ -19,6 +20,7 @@ import io.coffer.gateway.core.http.HttpServer;
 import io.coffer.gateway.core.switches.Switch;
 import io.coffer.gateway.core.switches.Switches;
 import io.coffer.gateway.feature.health.KnownCertificate;
+import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.store.extent.MissingChunks;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.object.ObjectWriter;
@@ -40,6 +42,7 @@ public final class GatewayRole {
     private final RoleContext context;
     private final GatewaySettings settings;
     private final FileSystem home;
+    private final Relay relay;
     private final BufferPool buffers;
     private final Gateway gateway;
 
@@ -58,6 +61,7 @@ public final class GatewayRole {
             ClusterKey clusterKey,
             RootKeys rootKeys,
             FileSystem home,
+            Relay relay,
             Supplier<Optional<NodeIdentity>> identity) {}
 
     /**
@@ -73,6 +77,7 @@ public final class GatewayRole {
         this.context = context;
         this.settings = settings;
         this.home = parts.home();
+        this.relay = parts.relay();
         this.buffers = BufferPool.ofTotalBytes(
                 BufferPool.DEFAULT_BUFFER_BYTES, settings.memory().buffers().bytes());
         InstantSource clock = context.clock() instanceof InstantSource source ? source : context.clock()::now;
@@ -91,6 +96,7 @@ public final class GatewayRole {
                         buffers,
                         context.metrics().requests(),
                         audit,
+                        new Inspection.Local(context.node(), settings.name(), audit.files(), relay),
                         settings.outbound().guards(),
                         FederationFiles.load(
                                 settings.federation(),
@@ -139,6 +145,7 @@ public final class GatewayRole {
         context.metrics().observe(buffers);
         context.metrics().observe(gateway);
         resources.add(homeWriters.apply(gateway.startJobs(context.scheduler(), context.node(), home)));
+        resources.add(relay.listen(context.scheduler(), gateway.responder()));
         return new GatewayEndpoints(
                 settings.s3(),
                 settings.admin(),
@@ -155,6 +162,7 @@ public final class GatewayRole {
     public HttpServer serveAdminOnly() throws IOException {
         context.resources().add(context.scheduler().start(gateway.identities().jobs()));
         context.resources().add(context.scheduler().start(gateway.certificates().job(context.node())));
+        context.resources().add(relay.listen(context.scheduler(), gateway.responder()));
         return Endpoints.listenAdmin(
                 context,
                 settings.admin().address(),

@@ -8,6 +8,7 @@ import io.coffer.common.io.AlreadyLockedException;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.IsolatedCalls;
 import io.coffer.common.io.NoSpaceException;
+import io.coffer.common.relay.Relay;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.common.time.WallClock;
@@ -167,7 +168,7 @@ public final class CofferServer implements AutoCloseable {
             GatewayRole gateway = new GatewayRole(
                     context,
                     config.gateway(),
-                    new GatewayRole.Parts(stores, () -> ClusterMap.EMPTY, policy, key, roots, home, Optional::empty),
+                    new GatewayRole.Parts(stores, () -> ClusterMap.EMPTY, policy, key, roots, home, Relay.NONE, Optional::empty),
                     new GatewayRole.Health(() -> MetaserverRole.notReady(meta), () -> hasAllCopies(meta)));
             gateway.gateway().accounts().ensureRootKey(ready.root().id(), root.accessKey(), root.secretKey());
             storeKeys.noteRoot(root);

@@ -41,6 +41,7 @@ import io.coffer.gateway.core.http.HttpServer;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
+import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.store.kms.LocalRootKey;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.object.ObjectWriter;
@@ -171,6 +172,7 @@ final class SplitStore implements AutoCloseable {
                         buffers,
                         answered -> {},
                         audit,
+Inspection.Local.ALONE,
                         Outbound.DEFAULT,
                         Sources.NONE,
                         Optional::empty,

@@ -18,6 +18,7 @@ import io.coffer.proto.rpc.MetadataMessages.Calls;
 import io.coffer.proto.rpc.MetadataMessages.HeartbeatRequest;
 import io.coffer.proto.rpc.MetadataMessages.PingRequest;
 import io.coffer.proto.rpc.MetadataMessages.WatchMapRequest;
+import io.coffer.proto.rpc.RelayGrpc;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -77,7 +78,8 @@ public final class CallerRights implements ServerInterceptor {
                 ServerCall<Q, R> answered = lasts ? new Lasting<>(caller.node(), removed, call) : call;
                 return new Checked<>(caller, removed, answered, next.startCall(answered, headers));
             }
-            CallerIdentity.demand(Set.of(Node.Role.METASERVER));
+            CallerIdentity.demand(
+ service.equals(RelayGrpc.SERVICE_NAME) ? Set.of(Node.Role.METASERVER, Node.Role.GATEWAY) : Set.of(Node.Role.METASERVER));
         } catch (StatusRuntimeException e) {
             call.close(e.getStatus(), new Metadata());
             return new ServerCall.Listener<>() {};

@@ -13,6 +13,9 @@ final class RpcLimits {
     /** Calls of one message that are answered before another message is read. */
     static final int CALLS_AT_ONCE = 64;
 
+    /** Questions between nodes that await their answers here. */
+    static final int RELAYED_QUESTIONS = 4096;
+
     /** Processes that watch the cluster map here. */
     static final int WATCHES = 10_000;
 

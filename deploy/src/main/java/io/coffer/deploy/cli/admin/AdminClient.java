@@ -63,6 +63,11 @@ public final class AdminClient implements AutoCloseable {
         return require(call("GET", path(path), QueryParameters.EMPTY, ""));
     }
 
+    /** A GET with parameters. */
+    JsonNode getWith(Map<String, ?> parameters, String... path) throws AdminFailure {
+        return require(call("GET", path(path), query(parameters), ""));
+    }
+
     public JsonNode post(Map<String, ?> document, String... path) throws AdminFailure {
         return require(call("POST", path(path), QueryParameters.EMPTY, JSON.writeValueAsString(document)));
     }

@@ -47,6 +47,8 @@ public final class AdminCommand implements Callable<Integer> {
             RoleCommand.class,
             PolicyCommand.class,
             ExplainCommand.class,
+            InspectionCommands.Audit.class,
+            InspectionCommands.Requests.class,
             BackupCommand.class,
             KeyCommand.class,
             ImportCommand.class,

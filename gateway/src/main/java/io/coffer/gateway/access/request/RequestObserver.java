@@ -15,6 +15,7 @@ public interface RequestObserver {
      * @param resource path style, decoded
      * @param status of the response, also when the client didn't wait for it
      * @param error null when there was none
+     * @param why the reason why the request, or a part of it, was refused; empty if nothing was
      * @param received bytes of the body that were read
      * @param sent bytes of the body that were sent
      * @param complete whether the whole response was handed to the network
@@ -28,7 +29,7 @@ public interface RequestObserver {
             InetSocketAddress remote,
             int status,
             @Nullable RequestError error,
-
+            String why,
             long received,
             long sent,
             long nanos,

@@ -5,6 +5,7 @@ import io.coffer.gateway.api.admin.delivery.DeliveryRoutes;
 import io.coffer.gateway.api.admin.host.HostRoutes;
 import io.coffer.gateway.api.admin.identity.IdentityRoutes;
 import io.coffer.gateway.api.admin.monitoring.MonitoringRoutes;
+import io.coffer.gateway.api.admin.inspect.InspectionRoutes;
 import io.coffer.gateway.api.admin.profile.ProfileRoutes;
 import io.coffer.gateway.api.admin.route.Access;
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -30,6 +31,7 @@ final class AdminRoutes {
         routes.addAll(StorageRoutes.of(parts, reach));
         routes.addAll(ProfileRoutes.of(parts, reach));
         routes.addAll(HostRoutes.of(parts));
+        routes.addAll(InspectionRoutes.of(parts, reach));
         routes.addAll(ClusterRoutes.of(parts));
         routes.addAll(MonitoringRoutes.of(parts));
         routes.addAll(DeliveryRoutes.of(parts, reach));

@@ -147,6 +147,12 @@ final class Outcome {
         return refusal;
     }
 
+    /** Why the request, or a part of it, was refused; empty if nothing was. */
+    String why() {
+        RequestException cause = refusal == null ? refusedPart : refusal;
+        return cause == null ? "" : cause.reason();
+    }
+
     /** See {@link io.coffer.gateway.core.response.S3Response#refusedPart}. */
     @Nullable
     RequestException refusedPart() {

@@ -8,19 +8,23 @@ import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.S3Limits;
 import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.audit.AuditLog;
+import io.coffer.gateway.core.audit.AuditRecord;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.VersionIds;
 import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.xml.DeleteResult;
 import io.coffer.gateway.store.payload.ObjectBody;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,14 +44,24 @@ final class S3Audit {
     /** Policies and access control lists are recorded whole. Of the keys of a DeleteObjects, only the first are. */
     private static final int MAX_KEYS_BYTES = 4096;
 
-    private final AuditLog log;
+    /** A list of keys fits into one detail, so that no key is split between two records. */
+    private static final int MAX_LIST_CHARS = 3000;
 
-    S3Audit(AuditLog log) {
+    private final AuditLog log;
+    private final boolean deletions;
+
+    /** @param deletions whether every deletion of objects counts as a change */
+    S3Audit(AuditLog log, boolean deletions) {
         this.log = log;
+        this.deletions = deletions;
+    }
+
+    S3Audit withDeletions() {
+        return new S3Audit(log, true);
     }
 
     /** If the request is an administrative change, notes that in its outcome and returns an operation that also notes its document. */
-    static Operation watch(Operation operation, Request request, Outcome outcome) {
+    Operation watch(Operation operation, Request request, Outcome outcome) {
         if (!isAdministrative(operation.spec().name(), request)) {
             return operation;
         }
@@ -56,12 +70,12 @@ final class S3Audit {
         return change;
     }
 
-    private static boolean isAdministrative(String operation, Request request) {
+    private boolean isAdministrative(String operation, Request request) {
         if (request.method().equals("GET") || request.method().equals("HEAD")) {
             return false;
         }
         if (MAY_BYPASS.contains(operation)) {
-            return DeleteConditions.bypasses(request.headers());
+            return DeleteConditions.bypasses(request.headers()) || (deletions && operation.startsWith("Delete"));
         }
         return request.target() instanceof Target.BucketTarget || ADMINISTRATIVE_ON_OBJECTS.contains(operation);
     }
@@ -75,7 +89,12 @@ final class S3Audit {
             }
             return;
         }
-        if (outcome.change() != null) {
+        Change change = outcome.change();
+        if (change != null && deletions && change.spec().name().equals("DeleteObjects")) {
+            for (String keys : lists(change.asked.notes().deletions())) {
+                log.record(change.describeHead(begin(outcome, client)).detail(AuditRecord.KEYS, keys).succeeded(status));
+            }
+        } else if (change != null) {
             log.record(event(outcome, client).succeeded(status));
         }
         RequestException part = outcome.refusedPart();
@@ -84,8 +103,24 @@ final class S3Audit {
         }
     }
 
-    private static AuditEvent.Builder event(Outcome outcome, InetSocketAddress client) {
-        AuditEvent.Builder event = AuditEvent.begin(
+    /** The keys that were deleted, one on each line. */
+    private static List<String> lists(List<DeleteResult.Outcome> outcomes) {
+        List<StringJoiner> lists = new ArrayList<>();
+        for (DeleteResult.Outcome outcome : outcomes) {
+            if (outcome instanceof DeleteResult.Outcome.Deleted deleted) {
+                String line = deleted.key().replace("\n", "%0A").replace("\r", "%0D")
+                        + (deleted.versionId() == null ? "" : "?versionId=" + deleted.versionId());
+                if (lists.isEmpty() || lists.getLast().length() + line.length() > MAX_LIST_CHARS) {
+                    lists.add(new StringJoiner("\n"));
+                }
+                lists.getLast().add(line);
+            }
+        }
+        return lists.stream().map(StringJoiner::toString).toList();
+    }
+
+    private static AuditEvent.Builder begin(Outcome outcome, InetSocketAddress client) {
+        return AuditEvent.begin(
                         AuditEvent.Api.S3,
                         outcome.ids().requestId(),
                         outcome.ids().nowMillis(),
@@ -93,6 +128,10 @@ final class S3Audit {
                 .by(outcome.identity())
                 .operation(outcome.operation())
                 .target(outcome.target());
+    }
+
+    private static AuditEvent.Builder event(Outcome outcome, InetSocketAddress client) {
+        AuditEvent.Builder event = begin(outcome, client);
         Change change = outcome.change();
         return change == null ? event.changesNothing() : change.describe(event);
     }
@@ -123,6 +162,10 @@ final class S3Audit {
         }
 
         private AuditEvent.Builder describe(AuditEvent.Builder event) {
+            return describeHead(event).detail("document", document.toString(StandardCharsets.UTF_8) + (cut ? "…" : ""));
+        }
+
+        private AuditEvent.Builder describeHead(AuditEvent.Builder event) {
             event.detail("versionId", asked.query().first(VersionIds.PARAMETER));
             for (Header header : asked.headers()) {
                 String name = header.name().toLowerCase(Locale.ROOT);
@@ -130,7 +173,7 @@ final class S3Audit {
                     event.detail(name, header.value());
                 }
             }
-            return event.detail("document", document.toString(StandardCharsets.UTF_8) + (cut ? "…" : ""));
+            return event;
         }
 
         private final class KeptBody implements ObjectBody {

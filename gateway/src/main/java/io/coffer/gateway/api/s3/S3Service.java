@@ -122,7 +122,7 @@ public final class S3Service implements ExchangeHandler, Measured {
         this.gate = new SwitchGate(parts.switches(), parts.senders());
         this.responder = new Responder(settings);
         this.observer = parts.observer();
-        this.audit = new S3Audit(parts.audit());
+        this.audit = new S3Audit(parts.audit(), false);
         this.accessLog = new S3AccessLog(parts.accessLog(), parts.buckets(), parts.access());
         this.admission = new Admission(settings.maxInFlight(), parts.shares(), parts.buckets()::tenantOf);
         this.bodies = new BodyPolicies(parts.shares().documents());
@@ -144,13 +144,13 @@ public final class S3Service implements ExchangeHandler, Measured {
         this.gate = shared.gate;
         this.responder = shared.responder;
         this.observer = shared.observer;
-        this.audit = shared.audit;
+        this.audit = shared.audit.withDeletions();
         this.accessLog = shared.accessLog;
         this.admission = shared.admission;
         this.bodies = shared.bodies;
     }
 
-    /** Returns the same pipeline, with the same limits and logs, for requests that are addressed and authenticated in another way. */
+    /** Returns the same pipeline, with the same limits and logs, for the requests of people in a browser. It also audits deletions of objects. */
     public ExchangeHandler through(Parser otherParser, SenderCheck otherSenders) {
         return new S3Service(this, otherParser, otherSenders);
     }
@@ -234,6 +234,7 @@ public final class S3Service implements ExchangeHandler, Measured {
                 exchange.peer().address(),
                 sent.status(),
                 outcome.error(),
+                outcome.why(),
                 body.bytes(),
                 sent.bytes(),
                 nanos,
@@ -316,7 +317,7 @@ public final class S3Service implements ExchangeHandler, Measured {
             // Only the key has told in which tenant the bucket is.
             outcome.answeredWith(cors.headers(parsed, request.identity()));
         }
-        Operation operation = S3Audit.watch(route(parsed), request, outcome);
+        Operation operation = audit.watch(route(parsed), request, outcome);
         OperationSpec spec = operation.spec();
         outcome.routed(spec.name());
         Target target = request.target();

@@ -164,6 +164,7 @@ public final class Visits {
     /** @param sent the length of the body, or -1 if the answer broke off */
     private void observe(LoggedRequest.Host host, Visit visit, int status, long sent, long nanos) {
         RequestError error = visit.error();
+        RequestException refusal = visit.refusal();
         long bytes = Math.max(0, sent);
         parts.observer()
                 .answered(new RequestObserver.Answered(
@@ -175,11 +176,11 @@ public final class Visits {
                         visit.peer().address(),
                         status,
                         error,
+                        refusal == null ? "" : refusal.reason(),
                         0,
                         bytes,
                         nanos,
                         sent >= 0));
-        RequestException refusal = visit.refusal();
         if (refusal != null && !AuditEvent.isEveryday(refusal.error().status())) {
             parts.audit().record(audited(host, visit).refused(refusal));
         }

@@ -200,8 +200,7 @@ public record AuditEvent(
             if (key != null && who.equals(Who.NOBODY)) {
                 claimed(key);
             }
-            String why = refusal.why().isEmpty() ? String.valueOf(refusal.getMessage()) : refusal.why();
-            return refused(refusal.error().status(), refusal.error().code(), why);
+            return refused(refusal.error().status(), refusal.error().code(), refusal.reason());
         }
 
         /** The event of a request that ended with an error. With a status of 500 or more, its outcome is {@link Outcome#FAILED}. */

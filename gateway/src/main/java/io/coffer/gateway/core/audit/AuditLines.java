@@ -31,6 +31,8 @@ final class AuditLines {
                     "uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
+    private static final String BEGINNING = "{\"time\":\"";
+
     private final String node;
 
     /** @param node the name of the process that writes the records */
@@ -40,6 +42,12 @@ final class AuditLines {
 
     static String time(long millis) {
         return TIME.format(Instant.ofEpochMilli(millis));
+    }
+
+    /** The time of a record, without parsing it; empty if the line does not begin like one. */
+    static String timeOf(String line) {
+        int end = line.startsWith(BEGINNING) ? line.indexOf('"', BEGINNING.length()) : -1;
+        return end < 0 ? "" : line.substring(BEGINNING.length(), end);
     }
 
     /** The record of an event. Details of a change or a session that do not fit go on in further records, so padding cannot hide a right. */

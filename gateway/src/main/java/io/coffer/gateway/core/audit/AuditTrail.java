@@ -6,6 +6,8 @@ import io.coffer.common.time.Ticker;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The audit log of a process: it turns events into lines and passes them to every destination. Refusals are limited in number, because
@@ -25,6 +27,7 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
     private final AuditLines format;
     private final InstantSource clock;
     private final List<Destination> destinations;
+    private final Optional<AuditFiles> files;
     private final LineBudget accounts;
     private final LineBudget strangers;
 
@@ -40,6 +43,9 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
         this.destinations = sinks.stream()
                 .map(sink -> new Destination(sink, format, clock, ticker))
                 .toList();
+        this.files = sinks.stream()
+                .flatMap(sink -> sink instanceof FileSink file ? Stream.of(file.files()) : Stream.empty())
+                .findFirst();
         int share = Math.ceilDiv(settings.refusalsPerMinute(), SHARES);
         this.accounts = new LineBudget(share, settings.refusalsPerMinute());
         this.strangers = new LineBudget(share, settings.refusalsPerMinute());
@@ -87,6 +93,11 @@ public final class AuditTrail implements AuditLog, AutoCloseable, Measured {
             case REFUSALS -> accounts.take(owner, clock.millis()) == LineBudget.Answer.LEAVE_OUT;
             case STRANGERS -> strangers.take(event.source(), clock.millis()) == LineBudget.Answer.LEAVE_OUT;
         };
+    }
+
+    /** Empty if no files are written. */
+    public Optional<AuditFiles> files() {
+        return files;
     }
 
     public List<Destination> destinations() {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -105,15 +106,8 @@ public final class FileSink implements AuditSink {
     }
 
     private void rotate(Series series) throws IOException {
-        TreeMap<Long, String> full = new TreeMap<>();
-        for (String name : directory.list("")) {
-            Matcher matcher = FULL_FILE.matcher(name);
-            if (matcher.matches() && matcher.group(1).equals(series.label())) {
-                full.put(Long.parseLong(matcher.group(2)), name);
-            }
-        }
-        long number = full.isEmpty() ? 1 : full.lastKey() + 1;
-        directory.rename(current(series), String.format(Locale.ROOT, "%s-%06d.log", series.label(), number));
+        NavigableMap<Long, String> full = fullFiles(directory, series);
+        directory.rename(current(series), full(series, nextNumber(full)));
         while (full.size() >= keep) {
             String oldest = full.pollFirstEntry().getValue();
             if (series != Series.STRANGERS) {
@@ -124,7 +118,33 @@ public final class FileSink implements AuditSink {
         directory.syncDirectory("");
     }
 
-    private static String current(Series series) {
+    /** A reader of the files. */
+    public AuditFiles files() {
+        return new AuditFiles(directory, AuditFiles.SCAN_BYTES);
+    }
+
+    /** The names of the rotated files by their numbers. */
+    static NavigableMap<Long, String> fullFiles(FileSystem directory, Series series) throws IOException {
+        NavigableMap<Long, String> full = new TreeMap<>();
+        for (String name : directory.list("")) {
+            Matcher matcher = FULL_FILE.matcher(name);
+            if (matcher.matches() && matcher.group(1).equals(series.label())) {
+                full.put(Long.parseLong(matcher.group(2)), name);
+            }
+        }
+        return full;
+    }
+
+    /** The number that the current file gets when it is full. */
+    static long nextNumber(NavigableMap<Long, String> full) {
+        return full.isEmpty() ? 1 : full.lastKey() + 1;
+    }
+
+    static String full(Series series, long number) {
+        return String.format(Locale.ROOT, "%s-%06d.log", series.label(), number);
+    }
+
+    static String current(Series series) {
         return series.label() + ".log";
     }
 }

@@ -35,9 +35,13 @@ final class KeptRecords {
         this.bytesOfAll = bytesOfAll;
     }
 
+    static String name(Series series) {
+        return series.label() + ".kept";
+    }
+
     /** Takes over records from a file that is about to be deleted. After a crash before that deletion, they are kept twice. */
     void takeFrom(Series series, String oldest) throws IOException {
-        String kept = series.label() + ".kept";
+        String kept = name(series);
         String temporary = kept + FileSystem.TEMPORARY_SUFFIX;
         List<String> sources = List.of(kept, oldest);
         Map<String, Map<String, Long>> used = new HashMap<>();

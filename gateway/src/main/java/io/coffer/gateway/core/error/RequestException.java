@@ -66,6 +66,11 @@ public final class RequestException extends Exception {
         return why;
     }
 
+    /** The {@link #why}, or else the message. */
+    public String reason() {
+        return why.isEmpty() ? String.valueOf(getMessage()) : why;
+    }
+
     /** The same with a reason that only the operator's log has. */
     public RequestException because(String reason) {
         return new RequestException(error, String.valueOf(getMessage()), details, headers, reason);

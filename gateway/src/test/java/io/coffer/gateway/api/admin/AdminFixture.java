@@ -6,7 +6,9 @@ import io.coffer.common.backup.job.BackupJobs;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.io.BufferPool;
+import io.coffer.common.io.fault.CrashableFileSystem;
 import io.coffer.common.metadata.account.Account;
+import io.coffer.common.relay.Relay;
 import io.coffer.common.seal.ClusterKey;
 import io.coffer.common.time.Ticker;
 import io.coffer.gateway.access.auth.AccountBlocks;
@@ -35,6 +37,7 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.DeliveryParts;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.audit.AuditEvent;
+import io.coffer.gateway.core.audit.FileSink;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.host.Hosts;
 import io.coffer.gateway.core.http.Headers;
@@ -49,6 +52,7 @@ import io.coffer.gateway.feature.domain.Domains;
 import io.coffer.gateway.feature.health.CertificateInventory;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.history.History;
+import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.extent.ChunkPlaces;
@@ -110,6 +114,11 @@ abstract class AdminFixture {
     final BrowserSessions browsers = new BrowserSessions(
             new ConsoleSettings(), metadata, credentials, identities.passwords(), sealer, clock, new SecureRandom());
     final List<AuditEvent> events = new ArrayList<>();
+    final CrashableFileSystem auditDisk = new CrashableFileSystem();
+    final FileSink auditFiles = new FileSink(auditDisk, 1 << 20, 2);
+    final Inspection inspection = Inspection.of(
+            new Inspection.Local(Inspection.Local.ALONE.id(), "gw-1", Optional.of(auditFiles.files()), Relay.NONE),
+            sealer.sealer());
     final Domains domains =
             new Domains(metadata, sealer.sealer(), new Hosts(profiles, List.of("s3.example.com")), clock);
     private final ObjectService objects = new ObjectService(
@@ -167,6 +176,7 @@ abstract class AdminFixture {
             masterKeys,
             new KeyRewraps(new KeyRewraps.Parts(
                     metadata, new ClusterMapCache(metadata, clock), masterKeys, clock, new SecureRandom(), 1)),
+            inspection,
             new DeliveryParts(
                     new StoredObjects(objects, masterKeys),
                     new DeliveryAccess(new StoredOwners(new AccountBlocks(metadata, clock)), masterKeys, clock),

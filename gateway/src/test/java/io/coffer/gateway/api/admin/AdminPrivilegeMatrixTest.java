@@ -170,6 +170,8 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             F         DELETE domains/www.example.org
             F         PUT domains/www.example.org/certificate {'certificate':'c'}
             F         DELETE domains/www.example.org/certificate
+            FORTt     GET audit
+            FOR       GET requests
             FOR       GET kms/keys
             F         POST kms/keys {}
             F         POST kms/keys/k/rotate

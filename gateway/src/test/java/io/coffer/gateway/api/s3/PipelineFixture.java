@@ -109,6 +109,10 @@ final class PipelineFixture implements AutoCloseable {
         }
     }
 
+    Authenticator authenticator() {
+        return new Authenticator(auth, keys);
+    }
+
     S3Service service(List<? extends Operation> operations) {
         InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
         SplittableRandom random = new SplittableRandom(7);
@@ -117,7 +121,7 @@ final class PipelineFixture implements AutoCloseable {
                 settings,
                 new S3Service.Parts(
                         new RequestIds(clock, () -> random),
-                        new Authenticator(auth, keys),
+                        authenticator(),
                         new Authorizer(resources, Shares.standard()),
                         new BucketCache(metadata, clock),
                         new BucketDocuments(metadata, new BucketCache(metadata, clock)),

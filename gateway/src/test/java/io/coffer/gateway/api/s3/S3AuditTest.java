@@ -19,6 +19,11 @@ import io.coffer.gateway.core.audit.Series;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.response.S3Response;
+import io.coffer.gateway.core.audit.AuditRecord;
+import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.xml.DeleteResult;
+import java.util.ArrayList;
+import java.util.stream.IntStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -75,6 +80,32 @@ class S3AuditTest {
         assertThat(fixture.observed.stream().map(RequestObserver.Answered::status))
                 .containsExactly(200, 200, 200, 404, 304, 412, 416);
         assertThat(fixture.audited).isEmpty();
+    }
+
+    @Test
+    void aBrowsersDeletionsAreRecordedWithEveryDeletedKey() {
+        List<String> keys = IntStream.range(0, 1000).mapToObj(i -> "folder/file-" + i).toList();
+        Operation batch = new PipelineFixture.Spy(new OperationSpec("DeleteObjects", Route.of("POST", Route.Kind.BUCKET, "delete"), Set.of("s3:DeleteObject"), BodyPolicy.NONE)) {
+            @Override
+            public S3Response handle(Request request) throws RequestException, IOException {
+                List<DeleteResult.Outcome> outcomes = new ArrayList<>();
+                outcomes.add(new DeleteResult.Outcome.Failed("locked", null, "AccessDenied", ""));
+                keys.forEach(key -> outcomes.add(new DeleteResult.Outcome.Deleted(key, null, false, null)));
+                request.notes().deleted(outcomes);
+                return super.handle(request);
+            }
+        };
+        ExchangeHandler browser = fixture.service(List.of(batch, operation("DeleteObject", Route.of("DELETE", Route.Kind.OBJECT), BodyPolicy.NONE)))
+                .through((method, target, headers) -> Request.parse(method, target, headers, null), fixture.authenticator());
+
+        browser.handle(signed(mine(), "DELETE", "/mine/k"));
+        assertThat(fixture.audited.removeFirst().target()).isEqualTo("/mine/k");
+        browser.handle(signed(mine(), "POST", "/mine?delete"));
+        assertThat(fixture.audited)
+                .extracting(event -> event.details().get(AuditRecord.KEYS))
+                .allMatch(list -> list.length() < 4000)
+                .flatMap(list -> list.lines().toList())
+                .isEqualTo(keys);
     }
 
     @Test

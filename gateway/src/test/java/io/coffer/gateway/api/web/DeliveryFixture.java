@@ -30,6 +30,7 @@ import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.outbound.Outbound;
 import io.coffer.gateway.core.switches.Layer;
 import io.coffer.gateway.feature.delivery.cache.CacheSettings;
+import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.store.kms.LocalRootKey;
 import io.coffer.gateway.store.kms.RootKeys;
 import io.coffer.gateway.store.object.ObjectWriter;
@@ -106,6 +107,7 @@ abstract class DeliveryFixture {
                         BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 2),
                         observed::add,
                         audited::add,
+Inspection.Local.ALONE,
                         Outbound.DEFAULT,
                         Sources.NONE,
                         Optional::empty,

@@ -20,6 +20,7 @@ import io.coffer.gateway.feature.branding.StoredBranding;
 import io.coffer.gateway.feature.domain.Domains;
 import io.coffer.gateway.feature.health.ClusterHealth;
 import io.coffer.gateway.feature.history.History;
+import io.coffer.gateway.feature.inspect.Inspection;
 import io.coffer.gateway.feature.rewrap.KeyRewraps;
 import io.coffer.gateway.feature.verify.Verifier;
 import io.coffer.gateway.store.kms.KeyStore;
@@ -67,6 +68,7 @@ public record AdminParts(
         SwitchSource switches,
         KeyStore keys,
         KeyRewraps rewraps,
+        Inspection inspection,
         DeliveryParts delivery,
         Verifier verifier,
         BackupJobs backups,

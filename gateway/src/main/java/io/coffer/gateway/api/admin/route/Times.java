@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Locale;
+import java.util.OptionalLong;
 
 /** Times as the admin interface reads and writes them. */
 public final class Times {
@@ -31,24 +32,31 @@ public final class Times {
         if (text.isEmpty()) {
             return 0;
         }
+        long millis = parse(name, text, nowMillis, 1);
+        if (millis <= nowMillis) {
+            throw AdminException.invalid("'" + name + "' must lie in the future");
+        }
+        return millis;
+    }
+
+    /** Like {@link #future}, but any time is accepted, and a duration counts back from now. */
+    public static OptionalLong past(String name, String text, long nowMillis) throws AdminException {
+        return text.isEmpty() ? OptionalLong.empty() : OptionalLong.of(parse(name, text, nowMillis, -1));
+    }
+
+    private static long parse(String name, String text, long nowMillis, int direction) throws AdminException {
         String trimmed = text.strip().toUpperCase(Locale.ROOT);
-        long millis;
         try {
             if (!trimmed.contains("-")) {
-                millis = nowMillis + Durations.parse(trimmed).toMillis();
-            } else {
-                String time = trimmed.length() == DAY_LENGTH ? trimmed + "T00:00Z" : trimmed.replace(' ', 'T');
-                millis = OffsetDateTime.parse(time).toInstant().toEpochMilli();
+                return nowMillis + direction * Durations.parse(trimmed).toMillis();
             }
+            String time = trimmed.length() == DAY_LENGTH ? trimmed + "T00:00Z" : trimmed.replace(' ', 'T');
+            return OffsetDateTime.parse(time).toInstant().toEpochMilli();
         } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
             throw AdminException.invalid(
                     "'" + name
                             + "' must be a time such as 2030-01-31T12:00:00Z, a day such as 2030-01-31, or a duration such as 90d");
         }
-        if (millis <= nowMillis) {
-            throw AdminException.invalid("'" + name + "' must lie in the future");
-        }
-        return millis;
     }
 
     /** Empty for 0, which stands for never. */

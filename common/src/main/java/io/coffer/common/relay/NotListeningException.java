@@ -1,0 +1,13 @@
+package io.coffer.common.relay;
+
+import io.coffer.common.id.NodeId;
+import java.io.IOException;
+
+/** A node listens at no reachable metaserver: it has just stopped, is cut off, or runs a release without the relay. */
+public final class NotListeningException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    public NotListeningException(NodeId node) {
+        super("node " + node + " listens at no reachable metaserver");
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * Questions that gateways and metaservers ask one another, which the metaservers pass on.
+ *
+ * <p>May use: gRPC, protobuf.
+ */
+@NullMarked
+package io.coffer.common.relay;
+
+import org.jspecify.annotations.NullMarked;

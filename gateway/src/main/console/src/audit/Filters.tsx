@@ -1,0 +1,106 @@
+import { Button, Group, NativeSelect, SimpleGrid, TextInput } from "@mantine/core";
+import { ListFilter, Search } from "lucide-react";
+import { useState } from "react";
+import { useSearchParams } from "react-router";
+import { common } from "../ui/texts";
+import { useParameter } from "../ui/useParameter";
+import { FilterInput } from "./FilterInput";
+import { t } from "./texts";
+
+const FIELDS = {
+  account: t.account,
+  principal: t.principal,
+  operation: t.operation,
+  target: t.target,
+  request: common.requestId,
+};
+
+/** The address, the route and the command use the same names. */
+const FILTERS = ["text", "since", "until", "series", "outcome", ...Object.keys(FIELDS)];
+
+export function useFilters(): Record<string, string> {
+  const [parameters] = useSearchParams();
+  return Object.fromEntries([...parameters].filter(([name, value]) => value && FILTERS.includes(name)));
+}
+
+export function Filters({ withStrangers }: { withStrangers: boolean }) {
+  const filters = useFilters();
+  const [, setParameters] = useSearchParams();
+  const [opened, setOpened] = useState(false);
+  const custom = filters.since !== undefined && !Object.hasOwn(t.periods, filters.since);
+  const needed = custom || ["until", ...Object.keys(FIELDS)].some((name) => name in filters);
+  if (needed && !opened) setOpened(true);
+  const { strangers: _, ...ofKnownSenders } = t.seriesNames;
+  return (
+    <>
+      <Group gap="xs">
+        <FilterInput name="text" aria-label={t.search} placeholder={t.searchHint} leftSection={<Search />} flex="1 1 260px" />
+        <Choice name="since" label={t.period} any={t.anyTime} options={t.periods} other={t.customPeriod} />
+        <Choice name="series" label={t.series} any={t.allSeries} options={withStrangers ? t.seriesNames : ofKnownSenders} />
+        <Choice name="outcome" label={t.outcome} any={t.allOutcomes} options={t.outcomes} />
+        <Button variant="default" leftSection={<ListFilter />} aria-expanded={opened} disabled={needed} onClick={() => setOpened(!opened)}>
+          {t.moreFilters}
+        </Button>
+        {Object.keys(filters).length > 0 && (
+          <Button variant="default" onClick={() => setParameters({})}>
+            {t.clearFilters}
+          </Button>
+        )}
+      </Group>
+      {opened && (
+        <SimpleGrid cols={{ base: 1, xs: 2, md: 4 }} spacing="xs" verticalSpacing="xs">
+          {Object.entries(FIELDS).map(([name, label]) => (
+            <FilterInput key={name} name={name} label={label} />
+          ))}
+          <Moment name="since" label={t.since} />
+          <Moment name="until" label={t.until} />
+        </SimpleGrid>
+      )}
+    </>
+  );
+}
+
+interface ChoiceProps {
+  name: string;
+  label: string;
+  any: string;
+  options: Record<string, string>;
+  /** The label of a value in the address that is no option. */
+  other?: string;
+}
+
+function Choice({ name, label, any, options, other }: ChoiceProps) {
+  const [chosen, choose] = useParameter(name);
+  const labels = new Map([["", any], ...Object.entries(options)]);
+  if (!labels.has(chosen)) labels.set(chosen, other ?? chosen);
+  return (
+    <NativeSelect
+      aria-label={label}
+      data={[...labels].map(([value, text]) => ({ value, label: text }))}
+      value={chosen}
+      onChange={(event) => choose(event.target.value)}
+    />
+  );
+}
+
+/** A time that is entered in the browser's zone and kept in UTC, so that an address means the same everywhere. */
+function Moment({ name, label }: { name: string; label: string }) {
+  const [time, setTime] = useParameter(name);
+  const at = new Date(time.includes("-") ? time : Number.NaN);
+  const local = new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toJSON()?.slice(0, 16) ?? "";
+  const [typed, setTyped] = useState({ over: time, text: local });
+  if (typed.over !== time) setTyped({ over: time, text: local });
+  return (
+    <TextInput
+      type="datetime-local"
+      label={label}
+      max="9999-12-31T23:59"
+      value={typed.text}
+      onChange={({ target }) => {
+        const utc = new Date(target.value).toJSON() ?? "";
+        setTyped({ over: time, text: target.value });
+        setTime(utc);
+      }}
+    />
+  );
+}

@@ -1,0 +1,27 @@
+export const en = {
+  title: "Requests",
+  kinds: {
+    recent: { tab: "Live", about: "The last S3 requests of all gateways.", empty: "No requests yet" },
+    slow: {
+      tab: "Slow",
+      about: "S3 requests that took longer than a second, plus a second for each 10 MB that they moved.",
+      empty: "No slow requests",
+    },
+    refused: { tab: "Refused", about: "Refused and failed S3 requests, with their reasons.", empty: "No refused requests" },
+  },
+  emptyText: "A request appears here when it ends. A gateway forgets its requests when it restarts.",
+  noMatch: "No request matches",
+  filter: "Filter",
+  filterHint: "Bucket, sender, operation, status or reason",
+  pause: "Pause",
+  resume: "Resume",
+  updating: "Updating",
+  paused: "Paused",
+  status: "Status",
+  duration: "Duration",
+  size: "Size",
+  received: "Received",
+  sent: "Sent",
+  brokenOff: "Cut off",
+  inAuditLog: "Find in the audit log",
+};

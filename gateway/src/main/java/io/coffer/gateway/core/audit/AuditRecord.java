@@ -1,0 +1,104 @@
+package io.coffer.gateway.core.audit;
+
+import io.coffer.gateway.core.json.Json;
+import io.coffer.gateway.core.json.JsonException;
+import io.coffer.gateway.core.json.JsonReader;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A record as it is read from a file, with the fields of docs/operate/audit.md. An omitted field is empty or 0.
+ *
+ * @param api the field {@code interface}
+ */
+public record AuditRecord(
+        String time,
+        String node,
+        String series,
+        String request,
+        String api,
+        String operation,
+        String target,
+        String tenant,
+        String account,
+        String principal,
+        String key,
+        String claimed,
+        String from,
+        String outcome,
+        long status,
+        String code,
+        String why,
+        long part,
+        long dropped,
+        Map<String, String> details) {
+    /** The detail that lists deleted keys, one on each line. */
+    public static final String KEYS = "keys";
+
+    /** Empty if the line is damaged or incomplete. */
+    static Optional<AuditRecord> parse(String line) {
+        try {
+            return JsonReader.read(line) instanceof Json.Members(Map<String, Json> members)
+                    ? Optional.of(of(texts(members), members.get("details") instanceof Json.Members(Map<String, Json> details) ? texts(details) : Map.of()))
+                    : Optional.empty();
+        } catch (JsonException | NumberFormatException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Map<String, String> texts(Map<String, Json> members) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        members.forEach((name, value) -> texts.put(name, switch (value) {
+            case Json.Text(String text) -> text;
+            case Json.Numeral(String literal) -> literal;
+            default -> "";
+        }));
+        return texts;
+    }
+
+    private static AuditRecord of(Map<String, String> fields, Map<String, String> details) {
+        return new AuditRecord(
+                fields.getOrDefault("time", ""),
+                fields.getOrDefault("node", ""),
+                fields.getOrDefault("series", ""),
+                fields.getOrDefault("request", ""),
+                fields.getOrDefault("interface", ""),
+                fields.getOrDefault("operation", ""),
+                fields.getOrDefault("target", ""),
+                fields.getOrDefault("tenant", ""),
+                fields.getOrDefault("account", ""),
+                fields.getOrDefault("principal", ""),
+                fields.getOrDefault("key", ""),
+                fields.getOrDefault("claimed", ""),
+                fields.getOrDefault("from", ""),
+                fields.getOrDefault("outcome", ""),
+                Long.parseLong(fields.getOrDefault("status", "0")),
+                fields.getOrDefault("code", ""),
+                fields.getOrDefault("why", ""),
+                Long.parseLong(fields.getOrDefault("part", "0")),
+                Long.parseLong(fields.getOrDefault("dropped", "0")),
+                details);
+    }
+
+    /** The record without its node, and without the reason, which can describe the buckets, policies and keys of other tenants. */
+    AuditRecord forTenant() {
+        return new AuditRecord(
+                time, "", series, request, api, operation, target, tenant, account, principal, key, claimed, from,
+                outcome, status, code, "", part, dropped, details);
+    }
+
+    /** The target, and the path of each deleted key. */
+    Stream<String> targets() {
+        return Stream.concat(
+                Stream.of(target), details.getOrDefault(KEYS, "").lines().map(deleted -> target + '/' + deleted));
+    }
+
+    /** The values that a search for free text covers. */
+    Stream<String> texts() {
+        List<String> fields = List.of(node, request, operation, tenant, account, principal, key, claimed, from, code, why);
+        return Stream.of(fields.stream(), targets(), details.values().stream()).flatMap(values -> values);
+    }
+}

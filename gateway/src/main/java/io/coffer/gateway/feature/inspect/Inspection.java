@@ -1,0 +1,27 @@
+package io.coffer.gateway.feature.inspect;
+
+import io.coffer.common.id.NodeId;
+import io.coffer.common.relay.Relay;
+import io.coffer.common.seal.Sealer;
+import io.coffer.gateway.core.audit.AuditFiles;
+import java.util.Optional;
+import java.util.UUID;
+
+/** The views of all nodes, and this node's contribution to them. Thread-safe. */
+public record Inspection(AuditSearch audit, RecentRequests requests, Relay.Responder responder) {
+    /**
+     * This node.
+     *
+     * @param audit empty if it writes no audit files
+     */
+    public record Local(NodeId id, String name, Optional<AuditFiles> audit, Relay relay) {
+        /** A node without audit files and without other nodes. */
+        public static final Local ALONE = new Local(new NodeId(new UUID(0, 0)), "server", Optional.empty(), Relay.NONE);
+    }
+
+    public static Inspection of(Local local, Sealer sealer) {
+        Peers peers = new Peers(local.id(), local.name(), local.relay());
+        return new Inspection(
+                new AuditSearch(peers, local.audit(), sealer), new RecentRequests(peers, local.name()), peers);
+    }
+}

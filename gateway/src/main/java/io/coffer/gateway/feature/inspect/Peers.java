@@ -1,0 +1,108 @@
+package io.coffer.gateway.feature.inspect;
+
+import io.coffer.common.cluster.Node;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.relay.NotListeningException;
+import io.coffer.common.relay.Relay;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Asks this node and the others at once, and answers their questions. Both travel as JSON. Thread-safe. */
+final class Peers implements Relay.Responder {
+    private static final Logger LOG = LoggerFactory.getLogger(Peers.class);
+
+    private final Peer self;
+    private final Relay relay;
+    private final Map<String, Topic<?, ?>> topics = new ConcurrentHashMap<>();
+
+    record Peer(NodeId id, String name, boolean up) {}
+
+    /** A kind of question, and this node's way to answer it. */
+    record Topic<Q, A>(String name, Class<Q> question, Class<A> answer, Function<Q, A> answering, Executor executor) {
+        private CompletableFuture<A> answerHere(Q asked) {
+            // In two stages, so that a full executor fails the result instead of throwing.
+            return CompletableFuture.completedFuture(asked).thenApplyAsync(answering, executor);
+        }
+
+        private CompletableFuture<byte[]> answerOther(byte[] asked) {
+            return CompletableFuture.completedFuture(asked)
+                    .thenApply(json -> JsonMapper.shared().readValue(json, question))
+                    .thenCompose(this::answerHere)
+                    .thenApply(JsonMapper.shared()::writeValueAsBytes);
+        }
+    }
+
+    record Answers<A>(Map<Peer, A> given, List<Omission> omissions) {}
+
+    Peers(NodeId id, String name, Relay relay) {
+        this.self = new Peer(id, name, true);
+        this.relay = relay;
+    }
+
+    <Q, A> Topic<Q, A> serve(Topic<Q, A> topic) {
+        topics.put(topic.name(), topic);
+        return topic;
+    }
+
+    @Override
+    public CompletableFuture<byte[]> answer(String topic, byte[] question) {
+        Topic<?, ?> served = topics.get(topic);
+        return served == null
+                ? CompletableFuture.failedFuture(new IllegalArgumentException("unknown topic " + topic))
+                : served.answerOther(question);
+    }
+
+    /** This node, and the others of these roles. */
+    List<Peer> of(Set<Node.Role> roles) {
+        List<Peer> peers = new ArrayList<>(List.of(self));
+        for (Node node : relay.others()) {
+            if (roles.contains(node.role())) {
+                peers.add(new Peer(node.id(), node.label(), node.state() == Node.State.UP));
+            }
+        }
+        return peers;
+    }
+
+    /** Returns within the relay's deadline. Each peer has either an answer or an omission. */
+    <Q, A> Answers<A> ask(Topic<Q, A> topic, List<Peer> peers, Function<Peer, Q> questions) {
+        Answers<A> answers = new Answers<>(new LinkedHashMap<>(), new ArrayList<>());
+        Map<Peer, CompletableFuture<A>> pending = new LinkedHashMap<>();
+        for (Peer peer : peers) {
+            if (peer.up()) {
+                pending.put(peer, send(topic, peer, questions.apply(peer)).orTimeout(Relay.DEADLINE.toMillis(), TimeUnit.MILLISECONDS));
+            } else {
+                answers.omissions().add(new Omission(peer.name(), Omission.Reason.DOWN));
+            }
+        }
+        pending.forEach((peer, answer) -> {
+            try {
+                answers.given().put(peer, answer.join());
+            } catch (CompletionException e) {
+                LOG.debug("{} has not answered about {}", peer.name(), topic.name(), e);
+                boolean absent = e.getCause() instanceof NotListeningException;
+                answers.omissions().add(new Omission(peer.name(), absent ? Omission.Reason.NOT_CONNECTED : Omission.Reason.NO_ANSWER));
+            }
+        });
+        return answers;
+    }
+
+    private <Q, A> CompletableFuture<A> send(Topic<Q, A> topic, Peer peer, Q question) {
+        if (peer.equals(self)) {
+            return topic.answerHere(question);
+        }
+        return relay.ask(peer.id(), topic.name(), JsonMapper.shared().writeValueAsBytes(question))
+                .thenApply(json -> JsonMapper.shared().readValue(json, topic.answer()));
+    }
+}

@@ -1,0 +1,27 @@
+package io.coffer.gateway.feature.inspect;
+
+/**
+ * An S3 request that has been answered. Unknown texts are empty.
+ *
+ * @param time of its end
+ * @param why the reason for a refusal, as in the audit log
+ * @param complete whether the whole response was sent
+ */
+public record RecentRequest(
+        String time,
+        String node,
+        String request,
+        String operation,
+        String method,
+        String target,
+        String account,
+        String principal,
+        String key,
+        String from,
+        int status,
+        String code,
+        String why,
+        long receivedBytes,
+        long sentBytes,
+        double millis,
+        boolean complete) {}
