@@ -103,7 +103,7 @@ public final class MemoryGateways implements AutoCloseable {
                         BufferPool.ofCount(BufferPool.DEFAULT_BUFFER_BYTES, 8),
                         _ -> {},
                         AuditLog.NONE,
-Inspection.Local.ALONE,
+                        Inspection.Local.ALONE,
                         Outbound.DEFAULT,
                         Sources.NONE,
                         Optional::empty,

@@ -62,7 +62,8 @@ public final class RelayClient implements Relay {
     @Override
     public List<Node> others() {
         return maps.get().nodes().values().stream()
-                .filter(node -> node.role() != Node.Role.DATASERVER && !node.id().equals(self))
+                .filter(node ->
+                        node.role() != Node.Role.DATASERVER && !node.id().equals(self))
                 .toList();
     }
 
@@ -85,7 +86,10 @@ public final class RelayClient implements Relay {
     }
 
     private static void ask(
-            RelayQuestion question, List<ManagedChannel> channels, Deadline deadline, CompletableFuture<byte[]> result) {
+            RelayQuestion question,
+            List<ManagedChannel> channels,
+            Deadline deadline,
+            CompletableFuture<byte[]> result) {
         if (channels.isEmpty()) {
             result.completeExceptionally(new NotListeningException(IdCodec.node(question.getTo())));
             return;

@@ -168,7 +168,8 @@ public final class CofferServer implements AutoCloseable {
             GatewayRole gateway = new GatewayRole(
                     context,
                     config.gateway(),
-                    new GatewayRole.Parts(stores, () -> ClusterMap.EMPTY, policy, key, roots, home, Relay.NONE, Optional::empty),
+                    new GatewayRole.Parts(
+                            stores, () -> ClusterMap.EMPTY, policy, key, roots, home, Relay.NONE, Optional::empty),
                     new GatewayRole.Health(() -> MetaserverRole.notReady(meta), () -> hasAllCopies(meta)));
             gateway.gateway().accounts().ensureRootKey(ready.root().id(), root.accessKey(), root.secretKey());
             storeKeys.noteRoot(root);

@@ -172,7 +172,7 @@ final class SplitStore implements AutoCloseable {
                         buffers,
                         answered -> {},
                         audit,
-Inspection.Local.ALONE,
+                        Inspection.Local.ALONE,
                         Outbound.DEFAULT,
                         Sources.NONE,
                         Optional::empty,

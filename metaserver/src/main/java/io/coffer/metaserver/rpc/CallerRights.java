@@ -79,7 +79,9 @@ public final class CallerRights implements ServerInterceptor {
                 return new Checked<>(caller, removed, answered, next.startCall(answered, headers));
             }
             CallerIdentity.demand(
- service.equals(RelayGrpc.SERVICE_NAME) ? Set.of(Node.Role.METASERVER, Node.Role.GATEWAY) : Set.of(Node.Role.METASERVER));
+                    service.equals(RelayGrpc.SERVICE_NAME)
+                            ? Set.of(Node.Role.METASERVER, Node.Role.GATEWAY)
+                            : Set.of(Node.Role.METASERVER));
         } catch (StatusRuntimeException e) {
             call.close(e.getStatus(), new Metadata());
             return new ServerCall.Listener<>() {};

@@ -35,7 +35,8 @@ import org.junit.jupiter.api.Test;
 
 /** Questions between nodes, through metaservers with TLS on the loopback. */
 final class RelayRpcTest {
-    private static final Relay.Responder ECHO = (topic, _) -> CompletableFuture.completedFuture(topic.getBytes(StandardCharsets.UTF_8));
+    private static final Relay.Responder ECHO =
+            (topic, _) -> CompletableFuture.completedFuture(topic.getBytes(StandardCharsets.UTF_8));
 
     private final TestAuthority cluster = new TestAuthority();
     private final List<Node> metaservers = new CopyOnWriteArrayList<>();
@@ -56,7 +57,8 @@ final class RelayRpcTest {
         CallerRights.guard(builder, _ -> false);
         Server server = builder.build().start();
         opened.add(server::shutdownNow);
-        metaservers.add(new Node(self.node(), Node.Role.METASERVER, "", "", "127.0.0.1:" + server.getPort(), "", Node.State.UP, false));
+        metaservers.add(new Node(
+                self.node(), Node.Role.METASERVER, "", "", "127.0.0.1:" + server.getPort(), "", Node.State.UP, false));
     }
 
     private static Connector connector(NodeIdentity identity) {
@@ -64,13 +66,16 @@ final class RelayRpcTest {
     }
 
     private Relay listening(NodeIdentity identity, Relay.Responder responder) {
-        Relay relay = new RelayClient(identity.node(), connector(identity), () -> ClusterMap.of(1, metaservers, List.of(), List.of()));
+        Relay relay = new RelayClient(
+                identity.node(), connector(identity), () -> ClusterMap.of(1, metaservers, List.of(), List.of()));
         opened.add(relay.listen(new Scheduler(Ticker.SYSTEM, WallClock.SYSTEM), responder));
         return relay;
     }
 
     private RelayGrpc.RelayBlockingStub stubOf(Node.Role role) {
-        ManagedChannel channel = connector(cluster.node(role)).to(metaservers.getFirst().address()).build();
+        ManagedChannel channel = connector(cluster.node(role))
+                .to(metaservers.getFirst().address())
+                .build();
         opened.add(channel::shutdownNow);
         return RelayGrpc.newBlockingStub(channel);
     }
@@ -78,7 +83,10 @@ final class RelayRpcTest {
     private void awaitEcho(Relay asker) {
         await().atMost(Duration.ofMinutes(1))
                 .ignoreExceptions()
-                .untilAsserted(() -> assertThat(asker.ask(asked.node(), "hello", new byte[0]).join()).asString(StandardCharsets.UTF_8).isEqualTo("hello"));
+                .untilAsserted(() -> assertThat(
+                                asker.ask(asked.node(), "hello", new byte[0]).join())
+                        .asString(StandardCharsets.UTF_8)
+                        .isEqualTo("hello"));
     }
 
     @Test
@@ -87,12 +95,14 @@ final class RelayRpcTest {
         metaserver();
         metaserver(first);
         Relay asker = listening(cluster.node(Node.Role.GATEWAY), ECHO);
-        assertThatThrownBy(asker.ask(asked.node(), "hello", new byte[0])::join).hasCauseInstanceOf(NotListeningException.class);
+        assertThatThrownBy(asker.ask(asked.node(), "hello", new byte[0])::join)
+                .hasCauseInstanceOf(NotListeningException.class);
         listening(asked, ECHO);
         awaitEcho(asker);
 
         first.close();
-        assertThatThrownBy(asker.ask(asked.node(), "hello", new byte[0])::join).hasCauseInstanceOf(NotListeningException.class);
+        assertThatThrownBy(asker.ask(asked.node(), "hello", new byte[0])::join)
+                .hasCauseInstanceOf(NotListeningException.class);
         metaserver(new RelayRpc());
         awaitEcho(asker);
     }
@@ -103,7 +113,10 @@ final class RelayRpcTest {
         CompletableFuture<byte[]> late = new CompletableFuture<>();
         CompletableFuture<Boolean> arrived = new CompletableFuture<>();
         Relay asker = listening(cluster.node(Node.Role.METASERVER), ECHO);
-        listening(asked, (topic, question) -> topic.equals("late") && arrived.complete(true) ? late : ECHO.answer(topic, question));
+        listening(
+                asked,
+                (topic, question) ->
+                        topic.equals("late") && arrived.complete(true) ? late : ECHO.answer(topic, question));
         awaitEcho(asker);
         RelayGrpc.RelayBlockingStub other = stubOf(Node.Role.GATEWAY);
         other.reply(RelayAnswer.getDefaultInstance());

@@ -37,17 +37,32 @@ final class InspectionCommands {
     }
 
     /** {@code coffer admin audit}. */
-    @Command(name = "audit", description = "The audit log of all nodes.", mixinStandardHelpOptions = true, synopsisSubcommandLabel = "COMMAND")
+    @Command(
+            name = "audit",
+            description = "The audit log of all nodes.",
+            mixinStandardHelpOptions = true,
+            synopsisSubcommandLabel = "COMMAND")
     static final class Audit extends Noun {
-        @Command(name = "search", description = "Search the audit log, newest first. --json shows all fields.", mixinStandardHelpOptions = true)
-        int search(@Mixin Filter filter,
-                @Option(names = "--limit", paramLabel = "N", defaultValue = "100", description = "The most records to show. Default: 100") int limit)
+        @Command(
+                name = "search",
+                description = "Search the audit log, newest first. --json shows all fields.",
+                mixinStandardHelpOptions = true)
+        int search(
+                @Mixin Filter filter,
+                @Option(
+                                names = "--limit",
+                                paramLabel = "N",
+                                defaultValue = "100",
+                                description = "The most records to show. Default: 100")
+                        int limit)
                 throws AdminFailure {
             if (limit < 1) {
                 throw misuse("--limit must be at least 1");
             }
             Map<String, Object> parameters = filter.parameters();
-            PagePrinter printer = new PagePrinter(admin, List.of("time", "account", "principal", "operation", "target", "outcome", "code", "request"));
+            PagePrinter printer = new PagePrinter(
+                    admin,
+                    List.of("time", "account", "principal", "operation", "target", "outcome", "code", "request"));
             List<JsonNode> omissions = new ArrayList<>();
             try (AdminClient client = admin.client()) {
                 int left = limit;
@@ -69,7 +84,10 @@ final class InspectionCommands {
 
     /** The options that select audit records. */
     static final class Filter {
-        @Option(names = "--since", paramLabel = "TIME", description = "A time, a day in UTC, or a duration before now such as 2h.")
+        @Option(
+                names = "--since",
+                paramLabel = "TIME",
+                description = "A time, a day in UTC, or a duration before now such as 2h.")
         String since = "";
 
         @Option(names = "--until", paramLabel = "TIME", description = "The same, exclusive.")
@@ -87,7 +105,10 @@ final class InspectionCommands {
         @Option(names = "--operation", paramLabel = "NAME", description = "Such as DeleteBucket.")
         String operation = "";
 
-        @Option(names = "--target", paramLabel = "PART", description = "A part of the target, or of the path of a deleted key.")
+        @Option(
+                names = "--target",
+                paramLabel = "PART",
+                description = "A part of the target, or of the path of a deleted key.")
         String target = "";
 
         @Option(names = "--outcome", paramLabel = "OUTCOME", description = "succeeded, refused or failed.")
@@ -96,26 +117,74 @@ final class InspectionCommands {
         @Option(names = "--request", paramLabel = "ID", description = "A request id.")
         String request = "";
 
-        @Option(names = "--text", paramLabel = "PART", description = "A part of any name, id, address, reason or detail.")
+        @Option(
+                names = "--text",
+                paramLabel = "PART",
+                description = "A part of any name, id, address, reason or detail.")
         String text = "";
 
         Map<String, Object> parameters() {
-            return Noun.given("since", since, "until", until, "series", series, "account", account, "principal", principal, "operation", operation, "target", target, "outcome", outcome, "request", request, "text", text);
+            return Noun.given(
+                    "since",
+                    since,
+                    "until",
+                    until,
+                    "series",
+                    series,
+                    "account",
+                    account,
+                    "principal",
+                    principal,
+                    "operation",
+                    operation,
+                    "target",
+                    target,
+                    "outcome",
+                    outcome,
+                    "request",
+                    request,
+                    "text",
+                    text);
         }
     }
 
     /** {@code coffer admin request}. */
-    @Command(name = "request", description = "The last S3 requests of all gateways.", mixinStandardHelpOptions = true, synopsisSubcommandLabel = "COMMAND")
+    @Command(
+            name = "request",
+            description = "The last S3 requests of all gateways.",
+            mixinStandardHelpOptions = true,
+            synopsisSubcommandLabel = "COMMAND")
     static final class Requests extends Noun {
-        @Command(name = "list", description = "List recent, slow or refused requests, newest first. --json shows all fields.", mixinStandardHelpOptions = true)
+        @Command(
+                name = "list",
+                description = "List recent, slow or refused requests, newest first. --json shows all fields.",
+                mixinStandardHelpOptions = true)
         int list(
-                @Option(names = "--kind", paramLabel = "KIND", defaultValue = "recent", description = "recent, slow or refused. Default: recent") String kind,
-                @Option(names = "--text", paramLabel = "PART", defaultValue = "", description = "A part of any name, id, address, status or reason.") String text,
-                @Option(names = "--limit", paramLabel = "N", defaultValue = "100", description = "The most requests to show, up to 1000. Default: 100") int limit)
+                @Option(
+                                names = "--kind",
+                                paramLabel = "KIND",
+                                defaultValue = "recent",
+                                description = "recent, slow or refused. Default: recent")
+                        String kind,
+                @Option(
+                                names = "--text",
+                                paramLabel = "PART",
+                                defaultValue = "",
+                                description = "A part of any name, id, address, status or reason.")
+                        String text,
+                @Option(
+                                names = "--limit",
+                                paramLabel = "N",
+                                defaultValue = "100",
+                                description = "The most requests to show, up to 1000. Default: 100")
+                        int limit)
                 throws AdminFailure {
             try (AdminClient client = admin.client()) {
-                JsonNode list = client.getWith(given("kind", kind, "text", text, "limit", Integer.toString(limit)), "requests");
-                admin.print(list.path("items"), List.of("time", "node", "account", "operation", "target", "status", "millis", "why"));
+                JsonNode list =
+                        client.getWith(given("kind", kind, "text", text, "limit", Integer.toString(limit)), "requests");
+                admin.print(
+                        list.path("items"),
+                        List.of("time", "node", "account", "operation", "target", "status", "millis", "why"));
                 return requireComplete(list.path("omissions"));
             }
         }

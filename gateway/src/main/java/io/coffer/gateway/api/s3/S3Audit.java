@@ -92,7 +92,9 @@ final class S3Audit {
         Change change = outcome.change();
         if (change != null && deletions && change.spec().name().equals("DeleteObjects")) {
             for (String keys : lists(change.asked.notes().deletions())) {
-                log.record(change.describeHead(begin(outcome, client)).detail(AuditRecord.KEYS, keys).succeeded(status));
+                log.record(change.describeHead(begin(outcome, client))
+                        .detail(AuditRecord.KEYS, keys)
+                        .succeeded(status));
             }
         } else if (change != null) {
             log.record(event(outcome, client).succeeded(status));

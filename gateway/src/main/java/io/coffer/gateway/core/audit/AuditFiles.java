@@ -137,7 +137,10 @@ public final class AuditFiles {
             try {
                 // Checked after opening, because the rotation may replace the file at any moment.
                 meant = opened != null
-                        && file == (file < 0 ? stamp(opened) : FileSink.nextNumber(FileSink.fullFiles(directory, series)));
+                        && file
+                                == (file < 0
+                                        ? stamp(opened)
+                                        : FileSink.nextNumber(FileSink.fullFiles(directory, series)));
             } finally {
                 if (opened != null && !meant) {
                     opened.close();
@@ -173,7 +176,10 @@ public final class AuditFiles {
                     }
                     break;
                 }
-                take(new String(block, lineStart, lineEnd - lineStart, StandardCharsets.UTF_8), new Position(number, start + lineEnd), lineEnd - lineStart);
+                take(
+                        new String(block, lineStart, lineEnd - lineStart, StandardCharsets.UTF_8),
+                        new Position(number, start + lineEnd),
+                        lineEnd - lineStart);
                 lineEnd = lineStart;
             }
             return start + lineEnd;

@@ -42,7 +42,11 @@ public record AuditRecord(
     static Optional<AuditRecord> parse(String line) {
         try {
             return JsonReader.read(line) instanceof Json.Members(Map<String, Json> members)
-                    ? Optional.of(of(texts(members), members.get("details") instanceof Json.Members(Map<String, Json> details) ? texts(details) : Map.of()))
+                    ? Optional.of(of(
+                            texts(members),
+                            members.get("details") instanceof Json.Members(Map<String, Json> details)
+                                    ? texts(details)
+                                    : Map.of()))
                     : Optional.empty();
         } catch (JsonException | NumberFormatException e) {
             return Optional.empty();
@@ -51,11 +55,13 @@ public record AuditRecord(
 
     private static Map<String, String> texts(Map<String, Json> members) {
         Map<String, String> texts = new LinkedHashMap<>();
-        members.forEach((name, value) -> texts.put(name, switch (value) {
-            case Json.Text(String text) -> text;
-            case Json.Numeral(String literal) -> literal;
-            default -> "";
-        }));
+        members.forEach((name, value) -> texts.put(
+                name,
+                switch (value) {
+                    case Json.Text(String text) -> text;
+                    case Json.Numeral(String literal) -> literal;
+                    default -> "";
+                }));
         return texts;
     }
 
@@ -98,7 +104,8 @@ public record AuditRecord(
 
     /** The values that a search for free text covers. */
     Stream<String> texts() {
-        List<String> fields = List.of(node, request, operation, tenant, account, principal, key, claimed, from, code, why);
+        List<String> fields =
+                List.of(node, request, operation, tenant, account, principal, key, claimed, from, code, why);
         return Stream.of(fields.stream(), targets(), details.values().stream()).flatMap(values -> values);
     }
 }

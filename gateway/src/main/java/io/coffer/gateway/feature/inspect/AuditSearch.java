@@ -59,7 +59,12 @@ public final class AuditSearch {
     /** Scans have their own threads, so that neither their work nor a hanging disk takes those of requests. Idle ones end. */
     private static Executor scanners() {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                THREADS, THREADS, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(QUEUED), new NamedThreads("audit-search"));
+                THREADS,
+                THREADS,
+                10,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(QUEUED),
+                new NamedThreads("audit-search"));
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }
@@ -92,7 +97,10 @@ public final class AuditSearch {
                 next.seal(sealer, filter.tenant()),
                 filter.tenant().isEmpty()
                         ? omissions
-                        : omissions.stream().map(omission -> new Omission("", omission.reason())).distinct().toList());
+                        : omissions.stream()
+                                .map(omission -> new Omission("", omission.reason()))
+                                .distinct()
+                                .toList());
     }
 
     private static AuditCursor newest(List<Peers.Peer> peers, Set<Series> series) {
@@ -103,8 +111,8 @@ public final class AuditSearch {
 
     /** Takes the newest records, until a source may have a newer one among those that it has not scanned yet. */
     private static List<AuditRecord> merge(List<Source> sources, int limit) {
-        PriorityQueue<Source> newestFirst =
-                new PriorityQueue<>(Comparator.comparing(Source::time).thenComparing(Source::hasHit).reversed());
+        PriorityQueue<Source> newestFirst = new PriorityQueue<>(
+                Comparator.comparing(Source::time).thenComparing(Source::hasHit).reversed());
         newestFirst.addAll(sources);
         List<AuditRecord> records = new ArrayList<>();
         while (records.size() < limit && !newestFirst.isEmpty()) {
@@ -131,7 +139,10 @@ public final class AuditSearch {
                 scans.put(from.getKey(), scan);
                 omitted = scan.overtaken() ? Omission.Reason.ROTATED : omitted;
             } catch (IOException e) {
-                LOG.warn("the audit files of {} cannot be searched: {}", from.getKey().label(), e.getMessage());
+                LOG.warn(
+                        "the audit files of {} cannot be searched: {}",
+                        from.getKey().label(),
+                        e.getMessage());
                 omitted = Omission.Reason.UNREADABLE;
             }
         }

@@ -81,7 +81,10 @@ final class Peers implements Relay.Responder {
         Map<Peer, CompletableFuture<A>> pending = new LinkedHashMap<>();
         for (Peer peer : peers) {
             if (peer.up()) {
-                pending.put(peer, send(topic, peer, questions.apply(peer)).orTimeout(Relay.DEADLINE.toMillis(), TimeUnit.MILLISECONDS));
+                pending.put(
+                        peer,
+                        send(topic, peer, questions.apply(peer))
+                                .orTimeout(Relay.DEADLINE.toMillis(), TimeUnit.MILLISECONDS));
             } else {
                 answers.omissions().add(new Omission(peer.name(), Omission.Reason.DOWN));
             }
@@ -92,7 +95,9 @@ final class Peers implements Relay.Responder {
             } catch (CompletionException e) {
                 LOG.debug("{} has not answered about {}", peer.name(), topic.name(), e);
                 boolean absent = e.getCause() instanceof NotListeningException;
-                answers.omissions().add(new Omission(peer.name(), absent ? Omission.Reason.NOT_CONNECTED : Omission.Reason.NO_ANSWER));
+                answers.omissions()
+                        .add(new Omission(
+                                peer.name(), absent ? Omission.Reason.NOT_CONNECTED : Omission.Reason.NO_ANSWER));
             }
         });
         return answers;

@@ -73,7 +73,8 @@ public final class RecentRequests {
     RecentRequests(Peers peers, String node) {
         this.peers = peers;
         this.node = node;
-        this.topic = peers.serve(new Peers.Topic<>("requests", Question.class, Answer.class, this::answer, Runnable::run));
+        this.topic =
+                peers.serve(new Peers.Topic<>("requests", Question.class, Answer.class, this::answer, Runnable::run));
     }
 
     public void note(RequestObserver.Answered request, long nowMillis) {
@@ -110,7 +111,8 @@ public final class RecentRequests {
         Peers.Answers<Answer> answers = peers.ask(topic, peers.of(Set.of(Node.Role.GATEWAY)), _ -> question);
         List<RecentRequest> newest = answers.given().values().stream()
                 .flatMap(answer -> answer.requests().stream())
-                .sorted(Comparator.comparing((RecentRequest request) -> Instant.parse(request.time())).reversed())
+                .sorted(Comparator.comparing((RecentRequest request) -> Instant.parse(request.time()))
+                        .reversed())
                 .limit(limit)
                 .toList();
         return new Result(newest, answers.omissions());
@@ -123,9 +125,11 @@ public final class RecentRequests {
             case REFUSED -> Stream.concat(refused.items(), strangers.items());
         };
         String part = question.text().toLowerCase(Locale.ROOT);
-        return new Answer(noted.sorted(Comparator.comparingLong(Noted::endMillis).reversed())
+        return new Answer(noted.sorted(
+                        Comparator.comparingLong(Noted::endMillis).reversed())
                 .map(this::describe)
-                .filter(request -> texts(request).anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(part)))
+                .filter(request -> texts(request)
+                        .anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(part)))
                 .limit(question.limit())
                 .toList());
     }
@@ -142,7 +146,9 @@ public final class RecentRequests {
                 noted.account(),
                 noted.principal() == null ? "" : noted.principal().arn(),
                 noted.key(),
-                from.getAddress() == null ? from.getHostString() : from.getAddress().getHostAddress(),
+                from.getAddress() == null
+                        ? from.getHostString()
+                        : from.getAddress().getHostAddress(),
                 noted.status(),
                 noted.error() == null ? "" : noted.error().code(),
                 Redaction.forLog(noted.why(), MAX_WHY),
@@ -154,8 +160,16 @@ public final class RecentRequests {
 
     private static Stream<String> texts(RecentRequest request) {
         return Stream.of(
-                request.node(), request.request(), request.operation(), request.target(), request.account(),
-                request.principal(), request.key(), request.from(), Integer.toString(request.status()), request.code(),
+                request.node(),
+                request.request(),
+                request.operation(),
+                request.target(),
+                request.account(),
+                request.principal(),
+                request.key(),
+                request.from(),
+                Integer.toString(request.status()),
+                request.code(),
                 request.why());
     }
 }

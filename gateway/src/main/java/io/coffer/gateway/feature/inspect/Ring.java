@@ -21,6 +21,8 @@ final class Ring<T> {
     /** The last added first, except for those that are added meanwhile. */
     Stream<T> items() {
         int last = added.get() - 1;
-        return IntStream.range(0, SIZE).mapToObj(age -> items.get((last - age) & (SIZE - 1))).filter(Objects::nonNull);
+        return IntStream.range(0, SIZE)
+                .mapToObj(age -> items.get((last - age) & (SIZE - 1)))
+                .filter(Objects::nonNull);
     }
 }

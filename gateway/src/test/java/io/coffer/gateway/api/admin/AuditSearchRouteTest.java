@@ -18,14 +18,16 @@ import tools.jackson.databind.JsonNode;
 class AuditSearchRouteTest extends TenantsFixture {
     private AuditEvent.Builder event(String id, String tenant, String account) {
         now += 1000;
-        return AuditEvent.begin(AuditEvent.Api.S3, id, now, new InetSocketAddress(InetAddress.ofLiteral("127.0.0.7"), 1))
+        return AuditEvent.begin(
+                        AuditEvent.Api.S3, id, now, new InetSocketAddress(InetAddress.ofLiteral("127.0.0.7"), 1))
                 .by(new AuditEvent.Who(tenant, account, account.isEmpty() ? "" : "user/" + id, "", ""))
                 .operation("DeleteObject")
                 .target("/lab-data/" + id);
     }
 
     private void write(AuditEvent... all) {
-        try (AuditTrail trail = AuditTrail.start(new AuditTrail.Settings("gw-1", 6000), List.of(auditFiles), clock, Ticker.SYSTEM)) {
+        try (AuditTrail trail =
+                AuditTrail.start(new AuditTrail.Settings("gw-1", 6000), List.of(auditFiles), clock, Ticker.SYSTEM)) {
             List.of(all).forEach(trail::record);
         }
     }
@@ -39,7 +41,11 @@ class AuditSearchRouteTest extends TenantsFixture {
         write(
                 event("ann", "campus", "lab").succeeded(204),
                 event("bob", "mall", "shop").refused(403, "AccessDenied", "statement NoDeletes"),
-                event("cy", "campus", "lab").operation("DeleteObjects").target("/photos").detail(AuditRecord.KEYS, "a\nx/Größe \"1\".jpg").succeeded(200));
+                event("cy", "campus", "lab")
+                        .operation("DeleteObjects")
+                        .target("/photos")
+                        .detail(AuditRecord.KEYS, "a\nx/Größe \"1\".jpg")
+                        .succeeded(200));
         assertThat(found("text=")).containsExactly("cy", "bob", "ann");
         assertThat(found("since=1s")).containsExactly("cy", "bob");
         assertThat(found("until=1s")).containsExactly("ann");
@@ -93,7 +99,16 @@ class AuditSearchRouteTest extends TenantsFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"audit?since=soon", "audit?series=all", "audit?outcome=ok", "audit?after=AAAA", "audit?after=%21", "audit?limit=0", "requests?kind=all"})
+    @ValueSource(
+            strings = {
+                "audit?since=soon",
+                "audit?series=all",
+                "audit?outcome=ok",
+                "audit?after=AAAA",
+                "audit?after=%21",
+                "audit?limit=0",
+                "requests?kind=all"
+            })
     void badParametersAreRefused(String request) {
         refused(send("GET " + request), 400, "InvalidArgument");
     }

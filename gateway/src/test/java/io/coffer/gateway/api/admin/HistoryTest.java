@@ -68,6 +68,7 @@ final class HistoryTest extends AdminFixture {
                             new InetSocketAddress(0),
                             status,
                             null,
+                            "",
                             2,
                             3,
                             millis * 1_000_000,

@@ -15,20 +15,20 @@ import io.coffer.gateway.api.s3.operation.OperationSpec;
 import io.coffer.gateway.api.s3.operation.OperationSpec.BodyPolicy;
 import io.coffer.gateway.api.s3.operation.Route;
 import io.coffer.gateway.core.audit.AuditEvent;
+import io.coffer.gateway.core.audit.AuditRecord;
 import io.coffer.gateway.core.audit.Series;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.response.S3Response;
-import io.coffer.gateway.core.audit.AuditRecord;
 import io.coffer.gateway.core.http.ExchangeHandler;
+import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.core.xml.DeleteResult;
-import java.util.ArrayList;
-import java.util.stream.IntStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -84,19 +84,28 @@ class S3AuditTest {
 
     @Test
     void aBrowsersDeletionsAreRecordedWithEveryDeletedKey() {
-        List<String> keys = IntStream.range(0, 1000).mapToObj(i -> "folder/file-" + i).toList();
-        Operation batch = new PipelineFixture.Spy(new OperationSpec("DeleteObjects", Route.of("POST", Route.Kind.BUCKET, "delete"), Set.of("s3:DeleteObject"), BodyPolicy.NONE)) {
-            @Override
-            public S3Response handle(Request request) throws RequestException, IOException {
-                List<DeleteResult.Outcome> outcomes = new ArrayList<>();
-                outcomes.add(new DeleteResult.Outcome.Failed("locked", null, "AccessDenied", ""));
-                keys.forEach(key -> outcomes.add(new DeleteResult.Outcome.Deleted(key, null, false, null)));
-                request.notes().deleted(outcomes);
-                return super.handle(request);
-            }
-        };
-        ExchangeHandler browser = fixture.service(List.of(batch, operation("DeleteObject", Route.of("DELETE", Route.Kind.OBJECT), BodyPolicy.NONE)))
-                .through((method, target, headers) -> Request.parse(method, target, headers, null), fixture.authenticator());
+        List<String> keys =
+                IntStream.range(0, 1000).mapToObj(i -> "folder/file-" + i).toList();
+        Operation batch =
+                new PipelineFixture.Spy(new OperationSpec(
+                        "DeleteObjects",
+                        Route.of("POST", Route.Kind.BUCKET, "delete"),
+                        Set.of("s3:DeleteObject"),
+                        BodyPolicy.NONE)) {
+                    @Override
+                    public S3Response handle(Request request) throws RequestException, IOException {
+                        List<DeleteResult.Outcome> outcomes = new ArrayList<>();
+                        outcomes.add(new DeleteResult.Outcome.Failed("locked", null, "AccessDenied", ""));
+                        keys.forEach(key -> outcomes.add(new DeleteResult.Outcome.Deleted(key, null, false, null)));
+                        request.notes().deleted(outcomes);
+                        return super.handle(request);
+                    }
+                };
+        ExchangeHandler browser = fixture.service(List.of(
+                        batch, operation("DeleteObject", Route.of("DELETE", Route.Kind.OBJECT), BodyPolicy.NONE)))
+                .through(
+                        (method, target, headers) -> Request.parse(method, target, headers, null),
+                        fixture.authenticator());
 
         browser.handle(signed(mine(), "DELETE", "/mine/k"));
         assertThat(fixture.audited.removeFirst().target()).isEqualTo("/mine/k");

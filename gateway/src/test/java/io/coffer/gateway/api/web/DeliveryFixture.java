@@ -107,7 +107,7 @@ abstract class DeliveryFixture {
                         BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 2),
                         observed::add,
                         audited::add,
-Inspection.Local.ALONE,
+                        Inspection.Local.ALONE,
                         Outbound.DEFAULT,
                         Sources.NONE,
                         Optional::empty,

@@ -39,7 +39,8 @@ class AuditSearchTest {
     private int pages;
 
     private AuditSearch start(int node) {
-        return nodes.start("gw-" + node, Optional.of(new AuditFiles(disks.get(node), SCAN_BYTES))).audit();
+        return nodes.start("gw-" + node, Optional.of(new AuditFiles(disks.get(node), SCAN_BYTES)))
+                .audit();
     }
 
     private static AuditFilter filter(long since, String account) {
@@ -53,7 +54,11 @@ class AuditSearchTest {
     /** Returns the record's request id. */
     private String write(int node, Series series, String account) throws IOException {
         String id = "r" + written;
-        append(node, series, "{\"time\":\"%s\",\"request\":\"%s\",\"account\":\"%s\",\"target\":\"/b/größe\"}\n".formatted(Instant.ofEpochMilli(millisOf(written++)), id, account));
+        append(
+                node,
+                series,
+                "{\"time\":\"%s\",\"request\":\"%s\",\"account\":\"%s\",\"target\":\"/b/größe\"}\n"
+                        .formatted(Instant.ofEpochMilli(millisOf(written++)), id, account));
         return id;
     }
 
@@ -180,7 +185,8 @@ class AuditSearchTest {
         List<String> all = writeChanges(4, "a");
         nodes.register("down", Node.State.DOWN);
         nodes.register("old", Node.State.UP);
-        nodes.listening.put(nodes.register("broken", Node.State.UP), (_, _) -> CompletableFuture.failedFuture(new IOException()));
+        nodes.listening.put(
+                nodes.register("broken", Node.State.UP), (_, _) -> CompletableFuture.failedFuture(new IOException()));
         nodes.start("silent", Optional.empty());
         nodes.start("unmounted", Optional.of(new AuditFiles(disks.getFirst().subdirectory("gone"), SCAN_BYTES)));
         assertThat(from("", ALL, 1)).isEqualTo(all);
@@ -193,6 +199,9 @@ class AuditSearchTest {
                         new Omission("unmounted", Reason.UNREADABLE));
 
         AuditFilter ofTenant = new AuditFilter("campus", 0, Long.MAX_VALUE, "", "", "", "", "", "", "");
-        assertThat(page(ofTenant, "", 1).omissions()).hasSize(5).extracting(Omission::node).containsOnly("");
+        assertThat(page(ofTenant, "", 1).omissions())
+                .hasSize(5)
+                .extracting(Omission::node)
+                .containsOnly("");
     }
 }

@@ -15,23 +15,39 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RecentRequestsTest {
-    private static final Identity LAB =
-            new Identity.Signed(new Account(new AccountId("000000000002"), "f".repeat(64), "lab", "", false, true, 0), "AKIALAB");
+    private static final Identity LAB = new Identity.Signed(
+            new Account(new AccountId("000000000002"), "f".repeat(64), "lab", "", false, true, 0), "AKIALAB");
 
     private final Nodes nodes = new Nodes();
     private final RecentRequests here = nodes.start("gw-1", Optional.empty()).requests();
     private final RecentRequests there = nodes.start("gw-2", Optional.empty()).requests();
     private long now = 1_767_261_600_000L;
 
-    private void note(RecentRequests gateway, Identity sender, String target, int status, String why, long millis, long bytes) {
+    private void note(
+            RecentRequests gateway, Identity sender, String target, int status, String why, long millis, long bytes) {
         InetSocketAddress from = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.7"), 1);
         gateway.note(
-                new RequestObserver.Answered("ID", "GetObject", "GET", target, sender, from, status, null, why, 0, bytes, millis * 1_000_000, true),
+                new RequestObserver.Answered(
+                        "ID",
+                        "GetObject",
+                        "GET",
+                        target,
+                        sender,
+                        from,
+                        status,
+                        null,
+                        why,
+                        0,
+                        bytes,
+                        millis * 1_000_000,
+                        true),
                 now++);
     }
 
     private List<String> targets(Kind kind, String text, int limit) {
-        return here.list(kind, text, limit).requests().stream().map(RecentRequest::target).toList();
+        return here.list(kind, text, limit).requests().stream()
+                .map(RecentRequest::target)
+                .toList();
     }
 
     @Test
@@ -63,8 +79,17 @@ class RecentRequestsTest {
     @Test
     void secretsAreNeitherShownNorFound() {
         String secret = "s3cr3t".repeat(7);
-        note(there, Identity.ANONYMOUS, "/b/k?X-Amz-Signature=" + secret, 403, "there is no access key " + secret, 1, 0);
-        assertThat(here.list(Kind.REFUSED, "", 1).toString()).contains("[hidden]").doesNotContain(secret);
+        note(
+                there,
+                Identity.ANONYMOUS,
+                "/b/k?X-Amz-Signature=" + secret,
+                403,
+                "there is no access key " + secret,
+                1,
+                0);
+        assertThat(here.list(Kind.REFUSED, "", 1).toString())
+                .contains("[hidden]")
+                .doesNotContain(secret);
         assertThat(targets(Kind.REFUSED, secret, 1)).isEmpty();
     }
 }

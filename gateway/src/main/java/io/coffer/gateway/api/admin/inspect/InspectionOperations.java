@@ -44,15 +44,24 @@ final class InspectionOperations {
 
     record AuditPage(
             List<AuditRecord> items,
-            @Meaning("The value of after for the next page; null on the last page.") @Nullable String next,
-            @Meaning("The nodes whose records are missing from this page on. Later pages do not repeat them.") List<Omission> omissions) {}
 
-    record RequestList(List<RecentRequest> items, @Meaning("The gateways whose requests are missing.") List<Omission> omissions) {}
+            @Meaning("The value of after for the next page; null on the last page.") @Nullable
+            String next,
+
+            @Meaning("The nodes whose records are missing from this page on. Later pages do not repeat them.")
+            List<Omission> omissions) {}
+
+    record RequestList(
+            List<RecentRequest> items,
+
+            @Meaning("The gateways whose requests are missing.")
+            List<Omission> omissions) {}
 
     AuditPage searchAudit(AdminRequest request) throws AdminException, RequestException {
         long now = clock.millis();
         long since = Times.past("since", request.parameter("since"), now).orElse(0);
-        Set<Series> series = choice(request, "series", Series.class).map(EnumSet::of).orElse(EnumSet.allOf(Series.class));
+        Set<Series> series =
+                choice(request, "series", Series.class).map(EnumSet::of).orElse(EnumSet.allOf(Series.class));
         String tenant = "";
         if (request.scope() != Scope.CLUSTER) {
             Tenant own = reach.tenant(request, request.caller().account().tenant());
@@ -69,11 +78,14 @@ final class InspectionOperations {
                 text(request, "principal"),
                 text(request, "operation"),
                 text(request, "target"),
-                choice(request, "outcome", AuditEvent.Outcome.class).map(Enum::name).orElse(""),
+                choice(request, "outcome", AuditEvent.Outcome.class)
+                        .map(Enum::name)
+                        .orElse(""),
                 text(request, "request"),
                 text(request, "text"));
         try {
-            AuditSearch.Result result = inspection.audit().search(filter, series, request.parameter("after"), request.limit());
+            AuditSearch.Result result =
+                    inspection.audit().search(filter, series, request.parameter("after"), request.limit());
             return new AuditPage(result.records(), result.next().isEmpty() ? null : result.next(), result.omissions());
         } catch (GeneralSecurityException e) {
             throw AdminException.invalid("'after' must be the field next of the previous page");
@@ -81,7 +93,8 @@ final class InspectionOperations {
     }
 
     RequestList listRequests(AdminRequest request) throws AdminException {
-        RecentRequests.Kind kind = choice(request, "kind", RecentRequests.Kind.class).orElse(RecentRequests.Kind.RECENT);
+        RecentRequests.Kind kind =
+                choice(request, "kind", RecentRequests.Kind.class).orElse(RecentRequests.Kind.RECENT);
         RecentRequests.Result result = inspection.requests().list(kind, text(request, "text"), request.limit());
         return new RequestList(result.requests(), result.omissions());
     }
@@ -98,7 +111,9 @@ final class InspectionOperations {
             throws AdminException {
         String given = request.parameter(name).toLowerCase(Locale.ROOT);
         E[] choices = type.getEnumConstants();
-        List<String> names = Arrays.stream(choices).map(choice -> choice.name().toLowerCase(Locale.ROOT)).toList();
+        List<String> names = Arrays.stream(choices)
+                .map(choice -> choice.name().toLowerCase(Locale.ROOT))
+                .toList();
         if (!given.isEmpty() && !names.contains(given)) {
             throw AdminException.invalid("'" + name + "' must be one of " + String.join(", ", names));
         }

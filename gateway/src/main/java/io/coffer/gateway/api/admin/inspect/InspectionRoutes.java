@@ -16,7 +16,10 @@ public final class InspectionRoutes {
     public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
         InspectionOperations operations = new InspectionOperations(parts, reach);
         return List.of(
-                route("SearchAuditLog", "GET audit", READ_ONLY.orTenantAdmin(),
+                route(
+                                "SearchAuditLog",
+                                "GET audit",
+                                READ_ONLY.orTenantAdmin(),
                                 "Searches the audit files of all nodes, newest first. A tenant's administrator finds only the records of its tenant's senders.")
                         .query(
                                 Field.text("since", "A time, a day in UTC, or a duration before now such as 2h."),
@@ -31,7 +34,11 @@ public final class InspectionRoutes {
                                 Field.text("text", "A part of any name, id, address, reason or detail."))
                         .paged()
                         .answers(InspectionOperations.AuditPage.class, operations::searchAudit),
-                route("ListRequests", "GET requests", READ_ONLY, "Lists the last S3 requests of all gateways, newest first.")
+                route(
+                                "ListRequests",
+                                "GET requests",
+                                READ_ONLY,
+                                "Lists the last S3 requests of all gateways, newest first.")
                         .query(
                                 Field.text("kind", "recent, which is the default, slow or refused."),
                                 Field.text("text", "A part of any name, id, address, status or reason."),
