@@ -34,11 +34,28 @@ export function Filters({ withStrangers }: { withStrangers: boolean }) {
   return (
     <>
       <Group gap="xs">
-        <FilterInput name="text" aria-label={t.search} placeholder={t.searchHint} leftSection={<Search />} flex="1 1 260px" />
+        <FilterInput
+          name="text"
+          aria-label={t.search}
+          placeholder={t.searchHint}
+          leftSection={<Search />}
+          flex="1 1 260px"
+        />
         <Choice name="since" label={t.period} any={t.anyTime} options={t.periods} other={t.customPeriod} />
-        <Choice name="series" label={t.series} any={t.allSeries} options={withStrangers ? t.seriesNames : ofKnownSenders} />
+        <Choice
+          name="series"
+          label={t.series}
+          any={t.allSeries}
+          options={withStrangers ? t.seriesNames : ofKnownSenders}
+        />
         <Choice name="outcome" label={t.outcome} any={t.allOutcomes} options={t.outcomes} />
-        <Button variant="default" leftSection={<ListFilter />} aria-expanded={opened} disabled={needed} onClick={() => setOpened(!opened)}>
+        <Button
+          variant="default"
+          leftSection={<ListFilter />}
+          aria-expanded={opened}
+          disabled={needed}
+          onClick={() => setOpened(!opened)}
+        >
           {t.moreFilters}
         </Button>
         {Object.keys(filters).length > 0 && (

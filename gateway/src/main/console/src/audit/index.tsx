@@ -19,7 +19,14 @@ import { senderOf } from "./sender";
 import { t } from "./texts";
 
 const PAGE_SIZE = 200;
-const shortTime = new Intl.DateTimeFormat(locale, { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit", second: "2-digit", hour12: false });
+const shortTime = new Intl.DateTimeFormat(locale, {
+  month: "short",
+  day: "numeric",
+  hour: "2-digit",
+  minute: "2-digit",
+  second: "2-digit",
+  hour12: false,
+});
 
 export default function Audit() {
   const filters = useFilters();
@@ -45,7 +52,9 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
   const [dialog, open] = useDialog();
   const [omissions, setOmissions] = useState<Schema["Omission"][]>([]);
   const rows = usePages(["audit", filters, search], async (after, signal) => {
-    const page = await answer(admin.GET("/v1/audit", { params: { query: { ...filters, after, limit: PAGE_SIZE } }, signal }));
+    const page = await answer(
+      admin.GET("/v1/audit", { params: { query: { ...filters, after, limit: PAGE_SIZE } }, signal }),
+    );
     setOmissions((earlier) => [...(after ? earlier : []), ...page.omissions]);
     // Records have no id, and a request can have several.
     const id = (index: number) => `${after?.slice(0, 20)} ${index}`;
@@ -60,7 +69,11 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
         rows={rows}
         rowKey={(record) => record.id}
         empty={
-          filtered ? <Empty icon={SearchX} title={t.noMatch} text={t.noMatchText} /> : <Empty icon={ScrollText} title={t.empty} text={t.emptyText} />
+          filtered ? (
+            <Empty icon={SearchX} title={t.noMatch} text={t.noMatchText} />
+          ) : (
+            <Empty icon={ScrollText} title={t.empty} text={t.emptyText} />
+          )
         }
         columns={[
           {
@@ -76,13 +89,25 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
           {
             title: t.operation,
             cell: (record) => (
-              <Anchor component="button" maw="100%" truncate onClick={() => open((close) => <RecordDialog record={record} onClose={close} />)}>
+              <Anchor
+                component="button"
+                maw="100%"
+                truncate
+                onClick={() => open((close) => <RecordDialog record={record} onClose={close} />)}
+              >
                 {record.operation}
               </Anchor>
             ),
           },
-          { title: t.sender, wideOnly: true, cell: (record) => (record.api === "audit" && !record.principal ? "–" : <Name>{senderOf(record)}</Name>) },
-          { title: t.target, cell: (record) => <Target record={record} sought={filters.target ?? filters.text ?? ""} /> },
+          {
+            title: t.sender,
+            wideOnly: true,
+            cell: (record) => (record.api === "audit" && !record.principal ? "–" : <Name>{senderOf(record)}</Name>),
+          },
+          {
+            title: t.target,
+            cell: (record) => <Target record={record} sought={filters.target ?? filters.text ?? ""} />,
+          },
           { title: t.outcome, width: 128, cell: (record) => <Outcome record={record} /> },
         ]}
       />

@@ -17,7 +17,8 @@ const ROUTINE = [304, 404, 412, 416];
 
 export const isRefused = ({ why, status }: Request) => why !== "" && !ROUTINE.includes(status);
 
-export const took = ({ millis }: Request) => (millis < 1000 ? `${decimal(millis)}\u00a0ms` : `${decimal(millis / 1000)}\u00a0s`);
+export const took = ({ millis }: Request) =>
+  millis < 1000 ? `${decimal(millis)}\u00a0ms` : `${decimal(millis / 1000)}\u00a0s`;
 
 /** The operation's name, or the method if the request was refused before it was identified. */
 export const operationOf = ({ operation, method }: Request) => (operation === "None" ? method : operation);
@@ -25,7 +26,11 @@ export const operationOf = ({ operation, method }: Request) => (operation === "N
 export function Status({ request }: { request: Request }) {
   if (!request.complete) return <State tone="warning">{t.brokenOff}</State>;
   const usual = request.why ? "neutral" : "good";
-  return <State tone={request.status >= 500 ? "bad" : isRefused(request) ? "warning" : usual}>{String(request.status)}</State>;
+  return (
+    <State tone={request.status >= 500 ? "bad" : isRefused(request) ? "warning" : usual}>
+      {String(request.status)}
+    </State>
+  );
 }
 
 export function RequestDialog({ request, onClose }: { request: Request; onClose: () => void }) {

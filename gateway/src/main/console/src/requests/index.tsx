@@ -72,7 +72,9 @@ function RequestsOf({ kind }: { kind: Kind }) {
         rows={rowsOf(query, (list) => list.items)}
         rowKey={(request) => request.request}
         columns={columns(kind, show)}
-        empty={<Empty icon={text ? SearchX : Activity} title={text ? t.noMatch : t.kinds[kind].empty} text={t.emptyText} />}
+        empty={
+          <Empty icon={text ? SearchX : Activity} title={text ? t.noMatch : t.kinds[kind].empty} text={t.emptyText} />
+        }
       />
       {dialog}
     </Page>
@@ -82,11 +84,22 @@ function RequestsOf({ kind }: { kind: Kind }) {
 function columns(kind: Kind, show: (request: Request) => void): Column<Request>[] {
   const refused = kind === "refused";
   const measures: Column<Request>[] = [
-    { title: t.size, width: 96, alignRight: true, wideOnly: true, cell: (request) => bytes(request.receivedBytes + request.sentBytes) },
+    {
+      title: t.size,
+      width: 96,
+      alignRight: true,
+      wideOnly: true,
+      cell: (request) => bytes(request.receivedBytes + request.sentBytes),
+    },
     { title: t.duration, width: 96, alignRight: true, wideOnly: kind !== "slow", cell: took },
   ];
   return [
-    { title: audit.time, width: 88, wideOnly: true, cell: ({ time }) => <time dateTime={time}>{when(new Date(time))}</time> },
+    {
+      title: audit.time,
+      width: 88,
+      wideOnly: true,
+      cell: ({ time }) => <time dateTime={time}>{when(new Date(time))}</time>,
+    },
     {
       title: audit.operation,
       width: 140,

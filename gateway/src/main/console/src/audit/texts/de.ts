@@ -3,7 +3,8 @@ import type { en } from "./en";
 export const de: typeof en = {
   title: "Audit-Protokoll",
   description: "Änderungen, Anmeldungen, Ablehnungen und Löschungen in der Konsole, von allen Knoten.",
-  descriptionOfTenant: "Änderungen, Anmeldungen, Ablehnungen und Löschungen in der Konsole durch die Konten Ihres Mandanten.",
+  descriptionOfTenant:
+    "Änderungen, Anmeldungen, Ablehnungen und Löschungen in der Konsole durch die Konten Ihres Mandanten.",
   refresh: "Aktualisieren",
   search: "Suchen",
   searchHint: "Datei, Name, Adresse oder Anfrage-ID",

@@ -9,7 +9,11 @@ export const de: typeof en = {
       about: "S3-Anfragen, die länger als eine Sekunde dauerten, zuzüglich einer Sekunde je übertragene 10 MB.",
       empty: "Keine langsamen Anfragen",
     },
-    refused: { tab: "Abgelehnt", about: "Abgelehnte und gescheiterte S3-Anfragen mit ihren Gründen.", empty: "Keine abgelehnten Anfragen" },
+    refused: {
+      tab: "Abgelehnt",
+      about: "Abgelehnte und gescheiterte S3-Anfragen mit ihren Gründen.",
+      empty: "Keine abgelehnten Anfragen",
+    },
   },
   emptyText: "Eine Anfrage erscheint hier, sobald sie endet. Bei einem Neustart vergisst ein Gateway seine Anfragen.",
   noMatch: "Keine Anfrage passt",

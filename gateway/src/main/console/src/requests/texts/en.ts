@@ -7,7 +7,11 @@ export const en = {
       about: "S3 requests that took longer than a second, plus a second for each 10 MB that they moved.",
       empty: "No slow requests",
     },
-    refused: { tab: "Refused", about: "Refused and failed S3 requests, with their reasons.", empty: "No refused requests" },
+    refused: {
+      tab: "Refused",
+      about: "Refused and failed S3 requests, with their reasons.",
+      empty: "No refused requests",
+    },
   },
   emptyText: "A request appears here when it ends. A gateway forgets its requests when it restarts.",
   noMatch: "No request matches",

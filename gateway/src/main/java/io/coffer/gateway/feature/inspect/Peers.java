@@ -4,10 +4,13 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.relay.NotListeningException;
 import io.coffer.common.relay.Relay;
+import io.coffer.gateway.core.json.JsonException;
+import io.coffer.gateway.core.json.JsonReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -38,7 +41,7 @@ final class Peers implements Relay.Responder {
 
         private CompletableFuture<byte[]> answerOther(byte[] asked) {
             return CompletableFuture.completedFuture(asked)
-                    .thenApply(json -> JsonMapper.shared().readValue(json, question))
+                    .thenApply(json -> read(json, question))
                     .thenCompose(this::answerHere)
                     .thenApply(JsonMapper.shared()::writeValueAsBytes);
         }
@@ -103,11 +106,19 @@ final class Peers implements Relay.Responder {
         return answers;
     }
 
+    private static <T> T read(byte[] json, Class<T> type) {
+        try {
+            return Objects.requireNonNull(JsonReader.value(json, type));
+        } catch (JsonException e) {
+            throw new CompletionException(e);
+        }
+    }
+
     private <Q, A> CompletableFuture<A> send(Topic<Q, A> topic, Peer peer, Q question) {
         if (peer.equals(self)) {
             return topic.answerHere(question);
         }
         return relay.ask(peer.id(), topic.name(), JsonMapper.shared().writeValueAsBytes(question))
-                .thenApply(json -> JsonMapper.shared().readValue(json, topic.answer()));
+                .thenApply(json -> read(json, topic.answer()));
     }
 }
