@@ -38,11 +38,18 @@ final class AuditAndRequestsIT {
         store.request("PUT", "/" + bucket + "/lisbon.jpg").body("x").send();
         try (Console console = CHROMIUM.signedIn(store).go("/audit")) {
             String keys = "<Delete><Object><Key>a</Key></Object><Object><Key>lisbon.jpg</Key></Object></Delete>";
-            assertThat(console.page().evaluate(DELETE_TWO, List.of(bucket, keys, crc32(keys)))).isEqualTo(200);
-            assertThat(store.request("HEAD", "/" + bucket + "/lisbon.jpg").send().status()).isEqualTo(404);
+            assertThat(console.page().evaluate(DELETE_TWO, List.of(bucket, keys, crc32(keys))))
+                    .isEqualTo(200);
+            assertThat(store.request("HEAD", "/" + bucket + "/lisbon.jpg")
+                            .send()
+                            .status())
+                    .isEqualTo(404);
             Awaitility.await()
                     .atMost(Duration.ofMinutes(1))
-                    .until(() -> store.admin("GET", "/v1/audit?operation=DeleteObjects&target=" + bucket).send().text().contains("lisbon.jpg"));
+                    .until(() -> store.admin("GET", "/v1/audit?operation=DeleteObjects&target=" + bucket)
+                            .send()
+                            .text()
+                            .contains("lisbon.jpg"));
 
             console.field("Search").fill(bucket + "/lisbon");
             assertThat(console.page()).hasURL(Pattern.compile("text=.*lisbon"));
@@ -66,7 +73,10 @@ final class AuditAndRequestsIT {
             console.link("Refused").click();
             assertThat(console.text("No request matches")).isVisible();
             console.button("Pause").click();
-            String id = store.request("GET", "/" + bucket + "/secret").anonymous().send().header("x-amz-request-id");
+            String id = store.request("GET", "/" + bucket + "/secret")
+                    .anonymous()
+                    .send()
+                    .header("x-amz-request-id");
             console.button("Resume").click();
             assertThat(console.row("/secret")).containsText("403");
             console.assertAccessible();
@@ -81,6 +91,9 @@ final class AuditAndRequestsIT {
     private static String crc32(String text) {
         CRC32 sum = new CRC32();
         sum.update(text.getBytes(StandardCharsets.UTF_8));
-        return Base64.getEncoder().encodeToString(ByteBuffer.allocate(Integer.BYTES).putInt((int) sum.getValue()).array());
+        return Base64.getEncoder()
+                .encodeToString(ByteBuffer.allocate(Integer.BYTES)
+                        .putInt((int) sum.getValue())
+                        .array());
     }
 }
