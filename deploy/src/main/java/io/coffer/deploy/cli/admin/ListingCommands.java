@@ -54,6 +54,30 @@ final class ListingCommands {
         }
 
         @Command(
+                name = "own",
+                description = "List the buckets that the caller may use, with its prefixes and their usage.",
+                mixinStandardHelpOptions = true)
+        int own() throws AdminFailure {
+            try (AdminClient client = admin.client()) {
+                admin.print(
+                        client.list(Map.of("usage", "true"), "own-buckets"),
+                        List.of("name", "region", "protection", "created", "objects", "bytes", "prefixes"));
+            }
+            return 0;
+        }
+
+        @Command(
+                name = "options",
+                description = "Show the regions, protection policies and features for the caller's new buckets.",
+                mixinStandardHelpOptions = true)
+        int options() throws AdminFailure {
+            try (AdminClient client = admin.client()) {
+                admin.print(client.ask("GET", Map.of(), "bucket-options"));
+            }
+            return 0;
+        }
+
+        @Command(
                 name = "misnamed",
                 description = "List the buckets whose names break their owners' current naming rules.",
                 mixinStandardHelpOptions = true)

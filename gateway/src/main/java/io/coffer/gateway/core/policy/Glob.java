@@ -105,6 +105,15 @@ final class Glob {
         return rest.toString();
     }
 
+    /** The text before the first wildcard. */
+    String head() {
+        int end = 0;
+        while (end < tokens.length && tokens[end] >= 0) {
+            end++;
+        }
+        return new String(tokens, 0, end);
+    }
+
     int length() {
         return tokens.length;
     }

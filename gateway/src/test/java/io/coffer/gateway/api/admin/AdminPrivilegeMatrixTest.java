@@ -119,6 +119,8 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FORTt     GET buckets
             FORT      GET buckets?account=lab
             FORTt     GET usage
+            *         GET own-buckets?usage=true
+            *         GET bucket-options
             FT        DELETE buckets/lab-data?force=true
             FORTt     GET purges
             FORTAL    GET buckets/lab-data/delivery

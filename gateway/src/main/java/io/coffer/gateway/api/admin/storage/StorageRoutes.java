@@ -3,6 +3,7 @@ package io.coffer.gateway.api.admin.storage;
 import static io.coffer.gateway.api.admin.route.Access.FULL;
 import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
+import static io.coffer.gateway.api.admin.route.Access.SIGNED;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.gateway.api.admin.route.AdminParts;
@@ -19,6 +20,7 @@ public final class StorageRoutes {
     public static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
         return Stream.of(
                         buckets(new BucketOperations(parts, reach)),
+                        own(new OwnBuckets(parts), new BucketChoices(parts)),
                         new WebsiteRoutes(parts, reach).all(),
                         protection(new ProtectionOperations(parts, reach), new PlanOperations(parts.protections())),
                         keyStore(new MasterKeyOperations(parts, reach)))
@@ -62,6 +64,27 @@ public final class StorageRoutes {
                                 READ_ONLY.orTenantAdmin(),
                                 "Lists the buckets that are being deleted with their contents.")
                         .lists(BucketJson.ListedPurge.class, buckets::purges));
+    }
+
+    private static List<Route> own(OwnBuckets buckets, BucketChoices choices) {
+        return List.of(
+                route(
+                                "ListOwnBuckets",
+                                "GET own-buckets",
+                                SIGNED,
+                                "Lists the buckets of the caller's account that it may see or use through S3, with the prefixes that are open to it.")
+                        .paged()
+                        .query(
+                                Field.text("prefix", "Only buckets whose names begin with this prefix."),
+                                Field.text("contains", "Only buckets whose names contain this text, in any case."),
+                                Field.flag("usage", "Adds the usage where the caller may list the whole bucket."))
+                        .lists(OwnBuckets.OwnBucket.class, buckets::list),
+                route(
+                                "GetBucketOptions",
+                                "GET bucket-options",
+                                SIGNED,
+                                "Shows the naming rules, features, regions and protection policies for new buckets of the caller's account.")
+                        .answers(BucketChoices.BucketOptions.class, choices::show));
     }
 
     private static List<Route> protection(ProtectionOperations protection, PlanOperations plans) {

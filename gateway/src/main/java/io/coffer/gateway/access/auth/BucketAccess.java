@@ -1,0 +1,96 @@
+package io.coffer.gateway.access.auth;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.gateway.access.request.AccessCheck;
+import io.coffer.gateway.access.request.AccessQuestion;
+import io.coffer.gateway.access.request.Authentication;
+import io.coffer.gateway.access.request.Permit;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.access.request.Target;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.UriEncoding;
+import io.coffer.gateway.core.policy.NamedPrefixes;
+import io.coffer.gateway.core.policy.Resource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out where a sender can work in the buckets of its account, by asking what its S3 requests would ask. Thread-safe. */
+public final class BucketAccess {
+    private static final String LIST = "s3:ListBucket";
+
+    /** Stands for any key under a prefix, because no policy names this character. */
+    private static final String ANY_NAME = "\uE000";
+
+    private final AccessCheck access;
+    private final ResourceFacts resources;
+
+    public BucketAccess(AccessCheck access, ResourceFacts resources) {
+        this.access = access;
+        this.resources = resources;
+    }
+
+    /** Whether ListBuckets shows the sender all buckets of its account. */
+    public boolean seesAllBuckets(Request sender) throws RequestException {
+        return allows(asking(sender, ""), "s3:ListAllMyBuckets", Target.of("/", null), null);
+    }
+
+    /** Whether a listing would tell the sender every key. */
+    public boolean listsAllKeys(Request sender, Bucket bucket) throws RequestException {
+        return allows(asking(sender, "prefix=", bucket), LIST, new Target.BucketTarget(bucket.name()), bucket);
+    }
+
+    /** The same for all versions. */
+    public boolean listsAllVersions(Request sender, Bucket bucket) throws RequestException {
+        Target target = new Target.BucketTarget(bucket.name());
+        return allows(asking(sender, "prefix=", bucket), "s3:ListBucketVersions", target, bucket);
+    }
+
+    /** The prefixes that the sender may list, in order. If there are none, those under which it may read or write. */
+    public List<String> prefixes(Request sender, Bucket bucket) throws RequestException {
+        if (listsAllKeys(sender, bucket)) {
+            return List.of("");
+        }
+        Request plain = asking(sender, "", bucket);
+        Target target = new Target.BucketTarget(bucket.name());
+        Set<String> named = NamedPrefixes.in(
+                Resource.InS3.of(bucket, null, sender.identity().tenant()),
+                sender.identity().rights(),
+                resources.policy(bucket),
+                new RequestFacts(new AccessQuestion(plain, Set.of(LIST), target, bucket, null), resources, null, null));
+        List<String> usable = new ArrayList<>();
+        for (String prefix : named) {
+            String query = "delimiter=%2F&prefix=" + UriEncoding.component(prefix);
+            if (allows(asking(sender, query, bucket), LIST, target, bucket)) {
+                usable.add(prefix);
+            }
+        }
+        if (!usable.isEmpty()) {
+            return usable;
+        }
+        for (String prefix : named) {
+            Target object = new Target.ObjectTarget(bucket.name(), prefix + ANY_NAME);
+            if (allows(plain, "s3:PutObject", object, bucket) || allows(plain, "s3:GetObject", object, bucket)) {
+                usable.add(prefix);
+            }
+        }
+        return usable;
+    }
+
+    private boolean allows(Request request, String action, Target target, @Nullable Bucket bucket)
+            throws RequestException {
+        return Permit.ANY.equals(access.ask(new AccessQuestion(request, Set.of(action), target, bucket, null)));
+    }
+
+    private Request asking(Request sender, String query, Bucket bucket) throws RequestException {
+        return asking(sender, query).with(resources.switches(bucket));
+    }
+
+    /** A request of the sender with this query, which conditions such as {@code s3:prefix} read. */
+    private static Request asking(Request sender, String query) throws RequestException {
+        Authentication who = new Authentication(sender.identity(), sender.payload(), sender.headers());
+        return Request.parse("GET", "/?" + query, sender.headers(), null)
+                .authenticated(sender.id(), who, sender.peer(), sender.nowMillis());
+    }
+}

@@ -1,0 +1,108 @@
+package io.coffer.gateway.api.admin.storage;
+
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketsReply;
+import io.coffer.common.metadata.bucket.UsageReply;
+import io.coffer.gateway.access.auth.BucketAccess;
+import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.Protections;
+import io.coffer.gateway.store.object.BucketService;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the buckets that a caller can use. An operator's role does not count, because it does not count in S3. Thread-safe. */
+final class OwnBuckets {
+    private final BucketService buckets;
+    private final Protections protections;
+    private final BucketAccess access;
+
+    OwnBuckets(AdminParts parts) {
+        this.buckets = parts.buckets();
+        this.protections = parts.protections();
+        this.access = new BucketAccess(parts.delivery().access(), parts.resources());
+    }
+
+    record OwnBucket(
+            String name,
+            String region,
+            String protection,
+            String created,
+
+            @Meaning("Whether it is being deleted.") boolean deleting,
+
+            @Meaning(
+                    "The prefixes that the caller may list, or else read or write. The empty prefix is the top of the bucket.")
+            List<String> prefixes,
+
+            @Meaning("Null unless usage was requested and the caller may list all keys.") @Nullable
+            Long objects,
+
+            @Meaning("Of all versions. If there are noncurrent ones, it also requires s3:ListBucketVersions.") @Nullable
+            Long bytes) {}
+
+    /** Reads on until the page is full, because the cursor must not name a hidden bucket. */
+    Page<OwnBucket> list(AdminRequest request) throws AdminException, RequestException {
+        Request sender = request.signed();
+        boolean seesAll = access.seesAllBuckets(sender);
+        boolean withUsage = request.switchedOn("usage");
+        String part = request.parameter("contains").toLowerCase(Locale.ROOT);
+        int limit = request.limit();
+        List<OwnBucket> items = new ArrayList<>();
+        String lastRead = request.parameter("after");
+        String lastShown = "";
+        BucketsReply page;
+        do {
+            page = buckets.list(
+                    request.caller().account().id(), request.parameter("prefix"), lastRead, "", AdminRequest.MAX_LIMIT);
+            for (Bucket bucket : page.buckets()) {
+                lastRead = bucket.qualifiedName();
+                if (bucket.state() == Bucket.State.CREATING
+                        || !bucket.name().toLowerCase(Locale.ROOT).contains(part)) {
+                    continue;
+                }
+                List<String> prefixes = access.prefixes(sender, bucket);
+                if (seesAll || !prefixes.isEmpty()) {
+                    if (items.size() == limit) {
+                        return Page.of(items, lastShown);
+                    }
+                    items.add(describe(sender, bucket, prefixes, withUsage));
+                    lastShown = lastRead;
+                }
+            }
+        } while (page.truncated());
+        return Page.all(items);
+    }
+
+    private OwnBucket describe(Request sender, Bucket bucket, List<String> prefixes, boolean withUsage)
+            throws RequestException {
+        boolean deleting = bucket.state() == Bucket.State.DELETING;
+        Long objects = null;
+        Long bytes = null;
+        if (withUsage && !deleting && access.listsAllKeys(sender, bucket)) {
+            List<UsageReply> usage = buckets.usage(bucket);
+            objects = usage.stream().mapToLong(UsageReply::objects).sum();
+            boolean onlyCurrent = usage.stream().allMatch(part -> part.versions() == part.objects());
+            if (onlyCurrent || access.listsAllVersions(sender, bucket)) {
+                bytes = usage.stream().mapToLong(UsageReply::bytes).sum();
+            }
+        }
+        return new OwnBucket(
+                bucket.name(),
+                bucket.region(),
+                protections.nameOf(bucket),
+                Times.text(bucket.createdMillis()),
+                deleting,
+                prefixes,
+                objects,
+                bytes);
+    }
+}

@@ -1,0 +1,76 @@
+package io.coffer.gateway.api.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+final class OwnBucketsTest extends TenantsFixture {
+    private Key ann;
+
+    @BeforeEach
+    void makeBuckets() {
+        List.of("archive", "homes", "inbox", "reports", "secrets")
+                .forEach(name -> group.given().bucket(name, idOf("lab")));
+        group.given().bucket("letters", idOf("office"));
+        ann = user("lab", "ann", "none");
+    }
+
+    @Test
+    void anAccountSeesAllItsBucketsAndNoOthers() {
+        use(key("'account':'lab'"));
+        assertThat(all("own-buckets?limit=2", "name")).containsExactly("archive", "homes", "inbox", "reports", "secrets");
+        assertThat(all("own-buckets?contains=R", "name")).containsExactly("archive", "reports", "secrets");
+        assertThat(shown()).first().isEqualTo("archive [\"\"] 0");
+        use(ROOT_KEY);
+        assertThat(shown()).isEmpty();
+    }
+
+    @Test
+    void aUserSeesItsPrefixesAndUsageOnlyWhereItMayListEverything() {
+        grant("lab", "ann", """
+                {'Effect':'Allow','Action':'s3:ListBucket','Resource':'arn:aws:s3:::homes',
+                 'Condition':{'StringLike':{'s3:prefix':['home/${aws:username}/*','shared/*','denied/*']}}},
+                {'Effect':'Deny','Action':'s3:*','Resource':'*','Condition':{'StringLike':{'s3:prefix':'denied/*'}}},
+                {'Effect':'Allow','Action':'s3:PutObject','Resource':'arn:aws:s3:::inbox/scans/*'},
+                {'Effect':'Allow','Action':'s3:ListBucket','Resource':['arn:aws:s3:::reports','arn:aws:s3:::letters']}""");
+        use(ann);
+        assertThat(shown())
+                .containsExactly("homes [\"home/ann/\",\"shared/\"] null", "inbox [\"scans/\"] null", "reports [\"\"] 0");
+        assertThat(call("GET own-buckets?limit=1").get("next").asString()).isEqualTo("homes");
+        assertThat(call("GET own-buckets?limit=3").get("next").isNull()).isTrue();
+    }
+
+    @Test
+    void thePermissionToListBucketsShowsTheirNamesButNoUsage() {
+        grant("lab", "ann", "{'Effect':'Allow','Action':'s3:ListAllMyBuckets','Resource':'*'}");
+        Key bob = user("lab", "bob", "none");
+        use(ann);
+        assertThat(shown()).hasSize(5).allMatch(line -> line.endsWith(" [] null"));
+        use(bob);
+        assertThat(shown()).isEmpty();
+    }
+
+    @Test
+    void theOptionsFollowTheProfileOfTheAccount() {
+        call("PATCH accounts/lab/profile {'switches':{'naming.bucket':'b2style','features.versioning':'false'}}");
+        use(ann);
+        JsonNode options = call("GET bucket-options");
+        assertThat(options.get("naming").asString()).isEqualTo("b2style");
+        assertThat(options.get("versioning").asBoolean()).isFalse();
+        assertThat(options.get("objectLock").asBoolean()).isTrue();
+        assertThat(options.get("protections").valueStream().filter(choice -> choice.get("isDefault").asBoolean()))
+                .singleElement()
+                .matches(choice -> choice.get("region").asString().equals("us-east-1"));
+    }
+
+    private List<String> shown() {
+        return call("GET own-buckets?usage=true")
+                .get("items")
+                .valueStream()
+                .map(item -> item.get("name").asString() + " " + item.get("prefixes") + " " + item.get("bytes"))
+                .toList();
+    }
+}
