@@ -1,4 +1,58 @@
-// PLACEHOLDER
+import { SimpleGrid, Stack, Text } from "@mantine/core";
+import type { ReactNode } from "react";
+import { isRefusal } from "../api/http";
+import { Failure } from "../ui/Failure";
+import { AccessLogs } from "./AccessLogs";
+import { Compression } from "./Compression";
+import { Cors } from "./Cors";
+import { Delivery } from "./Delivery";
+import { Encryption } from "./Encryption";
+import { Lifecycle } from "./Lifecycle";
+import { ObjectLock } from "./ObjectLock";
+import { Policy } from "./Policy";
+import { PublicAccess } from "./PublicAccess";
+import { useStored } from "./SettingCard";
+import { Tags } from "./Tags";
+import { t } from "./texts";
+import { Versioning, versioning } from "./Versioning";
+import { Website } from "./Website";
+
 export default function BucketSettings() {
-  return null;
+  const { error } = useStored(versioning);
+  if (isRefusal(error, "NoSuchBucket")) return <Failure error={error} />;
+  return (
+    <Stack gap="lg">
+      <Cards title={t.dataGroup}>
+        <Versioning />
+        <ObjectLock />
+        <Lifecycle />
+        <Encryption />
+      </Cards>
+      <Cards title={t.accessGroup}>
+        <Policy />
+        <PublicAccess />
+        <Cors />
+        <AccessLogs />
+      </Cards>
+      <Cards title={t.publishingGroup}>
+        <Website />
+        <Delivery />
+      </Cards>
+      <Cards title={t.otherGroup}>
+        <Compression />
+        <Tags />
+      </Cards>
+    </Stack>
+  );
+}
+
+function Cards({ title, children }: { title: string; children: ReactNode }) {
+  return (
+    <Stack gap="xs">
+      <Text c="dimmed" fw={500}>
+        {title}
+      </Text>
+      <SimpleGrid cols={{ base: 1, md: 2 }}>{children}</SimpleGrid>
+    </Stack>
+  );
 }

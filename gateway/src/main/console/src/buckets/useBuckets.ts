@@ -1,17 +1,21 @@
-// PLACEHOLDER
+import { admin, answer, type Schema } from "../api/admin";
 import { usePages } from "../api/queries";
-import { s3Xml } from "../api/s3";
-import { child, children, text } from "../api/xml";
+import { address } from "../ui/useParameter";
 
-export function useBuckets() {
-  return usePages(["buckets"], async () => {
-    const root = await s3Xml({ method: "GET", action: "s3:ListAllMyBuckets" });
-    return {
-      items: children(child(root, "Buckets"), "Bucket").map((b) => ({
-        name: text(b, "Name"),
-        created: text(b, "CreationDate"),
-      })),
-      next: null,
-    };
-  });
+export type Bucket = Schema["OwnBucket"];
+
+/** The server counts each bucket's usage separately, so pages with usage are short. */
+export const PAGE_WITH_USAGE = 100;
+
+/** The buckets that the signed-in person can use. */
+export function useBuckets({ contains = "", usage = false } = {}) {
+  const query = { contains, usage, limit: usage ? PAGE_WITH_USAGE : undefined };
+  return usePages(["buckets", query], (after, signal) =>
+    answer(admin.GET("/v1/own-buckets", { params: { query: { ...query, after } }, signal })),
+  );
+}
+
+/** The address of a bucket's files. */
+export function bucketAddress(name: string, prefix?: string): string {
+  return address(`/buckets/${encodeURIComponent(name)}`, { prefix });
 }

@@ -1,4 +1,20 @@
-// PLACEHOLDER
+import { KeyRound } from "lucide-react";
+import { Empty } from "../ui/Empty";
+import { Page, Section } from "../ui/Page";
+import { ClientLines } from "./ClientLines";
+import { CreateKeyButton } from "./CreateKey";
+import { KeyTable } from "./KeyList";
+import { t } from "./texts";
+import { useOwnKeys } from "./useOwnKeys";
+
 export default function Keys() {
-  return null;
+  const owner = useOwnKeys();
+  return (
+    <Page title={t.myKeys} description={t.purpose} actions={owner && <CreateKeyButton {...owner} />}>
+      {owner ? <KeyTable {...owner} /> : <Empty icon={KeyRound} title={t.roleSession} text={t.roleSessionText} />}
+      <Section title={t.connect} description={t.connectText}>
+        <ClientLines />
+      </Section>
+    </Page>
+  );
 }

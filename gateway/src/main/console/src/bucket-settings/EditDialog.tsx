@@ -1,0 +1,96 @@
+import { SimpleGrid, Stack, Text } from "@mantine/core";
+import { Component, type ComponentType, type ReactNode, useMemo, useState } from "react";
+import { useBucket } from "../buckets/useBucket";
+import { FormDialog } from "../ui/Dialog";
+import { JsonEditor } from "../ui/JsonEditor";
+import { showDone } from "../ui/notices";
+import { common } from "../ui/texts";
+import type { Store } from "./stores";
+import { t } from "./texts";
+
+/** A form changes only the members that it shows, and passes on all others. */
+export interface Fields<T> {
+  value: T;
+  onChange: (value: T) => void;
+}
+
+export interface Editable<T> {
+  title: string;
+  store: Store<T>;
+  form: ComponentType<Fields<T> & { before: T }>;
+}
+
+const print = (document: object) => JSON.stringify(document, null, 2);
+
+function parse<T>(text: string): T | undefined {
+  try {
+    const document = JSON.parse(text);
+    return document && typeof document === "object" && !Array.isArray(document) ? document : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** A form beside its document. Both edit the same text. */
+export function EditDialog<T extends object>(props: Editable<T> & { before: T; onClose: () => void }) {
+  const { title, store, form: Form, before, onClose } = props;
+  const bucket = useBucket();
+  const [text, setText] = useState(() => print(before));
+  const draft = useMemo(() => parse<T>(text), [text]);
+  const save = async () => {
+    if (!draft) return;
+    // S3 has no conditional write for settings. This check leaves only a moment in which another's change can be lost.
+    if (print(await store.read(bucket)) !== print(before)) throw new Error(t.changedMeanwhile);
+    await store.write(bucket, draft, before);
+    showDone(t.saved(title), store.reversible ? () => store.write(bucket, before, draft) : undefined);
+  };
+  return (
+    <FormDialog
+      title={title}
+      size={1040}
+      submit={common.save}
+      onClose={onClose}
+      onSubmit={save}
+      disabled={!draft || print(draft) === print(before)}
+      command={store.command(bucket, draft ?? before, before)}
+    >
+      <SimpleGrid cols={{ base: 1, md: 2 }} spacing="lg">
+        <Stack gap="sm" miw={0}>
+          {draft ? (
+            <Shaped text={text}>
+              <Form value={draft} before={before} onChange={(changed) => setText(print(changed))} />
+            </Shaped>
+          ) : (
+            <Text c="dimmed">{t.notJson}</Text>
+          )}
+        </Stack>
+        <Stack gap={4} miw={0}>
+          <Text fw={500}>{t.document}</Text>
+          <JsonEditor label={t.document} value={text} onChange={setText} />
+        </Stack>
+      </SimpleGrid>
+    </FormDialog>
+  );
+}
+
+interface ShapedState {
+  text: string;
+  failed: boolean;
+}
+
+/** A typed document can have any shape. If the form cannot show it, the editor stays usable, and the next text gets a new try. */
+class Shaped extends Component<{ text: string; children: ReactNode }, ShapedState> {
+  override state = { text: this.props.text, failed: false };
+
+  static getDerivedStateFromProps({ text }: { text: string }, state: ShapedState) {
+    return text === state.text ? null : { text, failed: false };
+  }
+
+  static getDerivedStateFromError() {
+    return { failed: true };
+  }
+
+  override render() {
+    return this.state.failed ? <Text c="dimmed">{t.unknownShape}</Text> : this.props.children;
+  }
+}

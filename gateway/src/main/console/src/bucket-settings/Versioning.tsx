@@ -1,0 +1,46 @@
+import { Text } from "@mantine/core";
+import type { Fields } from "./EditDialog";
+import { ChoiceField } from "./fields";
+import { SettingCard } from "./SettingCard";
+import { inS3 } from "./stores";
+import { t } from "./texts";
+
+interface Configuration {
+  Status?: string;
+}
+
+export const versioning = inS3<Configuration>({
+  name: "versioning",
+  root: "VersioningConfiguration",
+  action: "BucketVersioning",
+  put: ["put-bucket-versioning", "--versioning-configuration"],
+  reversible: false,
+});
+
+export function Versioning() {
+  return (
+    <SettingCard
+      title={t.versioning}
+      description={t.versioningText}
+      store={versioning}
+      form={Form}
+      feature="features.versioning"
+    >
+      {({ Status }) => <Text>{Status === "Enabled" ? t.on : Status ? t.suspended : t.off}</Text>}
+    </SettingCard>
+  );
+}
+
+function Form({ value, onChange }: Fields<Configuration>) {
+  return (
+    <ChoiceField
+      label={t.state}
+      value={value.Status ?? ""}
+      onChange={(Status) => onChange({ ...value, Status })}
+      choices={[
+        ["Enabled", t.on, t.versioningOn],
+        ["Suspended", t.suspended, t.versioningSuspended],
+      ]}
+    />
+  );
+}

@@ -1,0 +1,68 @@
+import { Anchor, Menu } from "@mantine/core";
+import { Database } from "lucide-react";
+import { Link } from "react-router";
+import { admin, answer, type Schema } from "../api/admin";
+import { usePages } from "../api/queries";
+import { bytes, count } from "../language/format";
+import { useSession } from "../session/useSession";
+import { type Column, DataTable } from "../ui/DataTable";
+import { useDialog } from "../ui/Dialog";
+import { Empty } from "../ui/Empty";
+import { menuColumn } from "../ui/RowMenu";
+import { common } from "../ui/texts";
+import { Name } from "../ui/values";
+import DeleteBucket from "./DeleteBucket";
+import { t } from "./texts";
+import { bucketAddress, PAGE_WITH_USAGE } from "./useBuckets";
+
+type Usage = Schema["BucketUsage"];
+
+/** The buckets of all accounts that an operator or a tenant's administrator oversees. A role does not open their files. */
+export default function AllBuckets({ prefix }: { prefix: string }) {
+  const { sender, may } = useSession();
+  const [dialog, open] = useDialog();
+  const rows = usePages(["usage", prefix], (after, signal) =>
+    answer(admin.GET("/v1/usage", { params: { query: { prefix, after, limit: PAGE_WITH_USAGE } }, signal })),
+  );
+  const name = ({ bucket, ownerId }: Usage) =>
+    ownerId === sender.accountId ? (
+      <Anchor component={Link} to={bucketAddress(bucket.slice(bucket.indexOf(":") + 1))} fw={500}>
+        <Name>{bucket}</Name>
+      </Anchor>
+    ) : (
+      <Name>{bucket}</Name>
+    );
+  const columns: Column<Usage>[] = [
+    { title: common.name, cell: name },
+    { title: t.owner, cell: (row) => <Name>{row.owner || row.ownerId}</Name> },
+    { title: t.size, width: 100, alignRight: true, cell: (row) => bytes(row.bytes) },
+    { title: t.objects, width: 120, alignRight: true, wideOnly: true, cell: (row) => count(row.objects) },
+    { title: t.versions, width: 120, alignRight: true, wideOnly: true, cell: (row) => count(row.versions) },
+    { title: t.protection, width: 120, wideOnly: true, cell: (row) => row.protection },
+  ];
+  const menu = menuColumn<Usage>(
+    (row) => row.bucket,
+    ({ bucket, versions, deleteMarkers }) => (
+      <Menu.Item
+        color="red"
+        onClick={() =>
+          open((close) => <DeleteBucket name={bucket} filled={versions + deleteMarkers > 0} byRole onClose={close} />)
+        }
+      >
+        {common.delete}
+      </Menu.Item>
+    ),
+  );
+  return (
+    <>
+      <DataTable
+        label={t.all}
+        rows={rows}
+        rowKey={(row) => row.bucket}
+        columns={may("DeleteBucket") ? [...columns, menu] : columns}
+        empty={<Empty icon={Database} title={prefix ? t.noMatch : t.none} />}
+      />
+      {dialog}
+    </>
+  );
+}

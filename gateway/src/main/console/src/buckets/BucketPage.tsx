@@ -1,0 +1,68 @@
+import { Anchor, Group, Skeleton } from "@mantine/core";
+import { lazy, Suspense } from "react";
+import { Link, Navigate, Route, Routes } from "react-router";
+import { useAdmin } from "../api/admin";
+import { Page } from "../ui/Page";
+import { useParameter } from "../ui/useParameter";
+import { Name } from "../ui/values";
+import { t } from "./texts";
+import { useBucket } from "./useBucket";
+import { type Bucket, bucketAddress } from "./useBuckets";
+
+const Explorer = lazy(() => import("../explorer"));
+const Sharing = lazy(() => import("../sharing"));
+const BucketSettings = lazy(() => import("../bucket-settings"));
+
+export function BucketPage() {
+  const name = useBucket();
+  const query = { prefix: name, limit: 1, usage: true };
+  const bucket = useAdmin("get", "/v1/own-buckets", { params: { query } }).data?.items.find(
+    (item) => item.name === name,
+  );
+  const at = bucketAddress(name);
+  const tabs = [
+    { title: t.files, to: at },
+    { title: t.links, to: `${at}/links` },
+    { title: t.settings, to: `${at}/settings` },
+  ];
+  return (
+    <Page title={name} description={summary(bucket)} parent={{ title: t.buckets, to: "/buckets" }} tabs={tabs}>
+      <Suspense key={name} fallback={<Skeleton height={200} />}>
+        <Routes>
+          <Route index element={<Files name={name} prefixes={bucket?.prefixes ?? []} />} />
+          <Route path="links" element={<Sharing />} />
+          <Route path="settings" element={<BucketSettings />} />
+        </Routes>
+      </Suspense>
+    </Page>
+  );
+}
+
+/** An unknown bucket keeps the line's height, so that the page does not jump when the answer arrives. */
+function summary(bucket: Bucket | undefined): string {
+  if (!bucket) return "\u00a0";
+  const usage = bucket.objects !== null && bucket.bytes !== null ? [t.usage(bucket.objects, bucket.bytes)] : [];
+  return [...usage, bucket.region, bucket.protection].join(" · ");
+}
+
+/** A person who may not list the top of the bucket begins in the first of their folders. */
+function Files({ name, prefixes }: { name: string; prefixes: string[] }) {
+  const [prefix] = useParameter("prefix");
+  const first = prefixes[0];
+  if (first && !prefix) return <Navigate to={bucketAddress(name, first)} replace />;
+  return (
+    <>
+      {prefixes.length > 1 && (
+        <Group gap="sm" c="dimmed">
+          {t.yourFolders}
+          {prefixes.filter(Boolean).map((folder) => (
+            <Anchor key={folder} component={Link} to={bucketAddress(name, folder)} maw="100%">
+              <Name>{folder}</Name>
+            </Anchor>
+          ))}
+        </Group>
+      )}
+      <Explorer />
+    </>
+  );
+}

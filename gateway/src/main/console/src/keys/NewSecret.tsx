@@ -1,0 +1,30 @@
+import { Alert, Button, Group, Stack, Title } from "@mantine/core";
+import { TriangleAlert } from "lucide-react";
+import { Snippet } from "../ui/Command";
+import { Dialog } from "../ui/Dialog";
+import { ClientLines, type KeyPair, type Target } from "./ClientLines";
+import { t } from "./texts";
+
+/** Shows a secret for the only time. */
+export function NewSecret({ pair, bucket, onClose }: { pair: KeyPair; bucket?: Target; onClose: () => void }) {
+  return (
+    <Dialog title={t.newKey} size="lg" onClose={onClose}>
+      <Alert color="yellow" icon={<TriangleAlert />}>
+        {t.shownOnce}
+      </Alert>
+      <Stack gap="xs">
+        <Title order={3}>{t.accessKey}</Title>
+        <Snippet label={t.accessKey} text={pair.accessKey} />
+        <Title order={3}>{t.secretKey}</Title>
+        <Snippet label={t.secretKey} text={pair.secretKey} />
+        <Title order={3} mt="xs">
+          {t.connect}
+        </Title>
+        <ClientLines pair={pair} bucket={bucket} />
+      </Stack>
+      <Group justify="flex-end">
+        <Button onClick={onClose}>{t.done}</Button>
+      </Group>
+    </Dialog>
+  );
+}

@@ -1,0 +1,57 @@
+import { count } from "../../language/format";
+import type { en } from "./en";
+
+export const de: typeof en = {
+  myKeys: "Meine Schlüssel",
+  purpose: "Programme signieren ihre S3-Anfragen mit einem Zugriffsschlüssel und erhalten die Rechte seines Inhabers.",
+  keys: "Zugriffsschlüssel",
+  accessKey: "Zugriffsschlüssel",
+  secretKey: "Geheimer Schlüssel",
+  state: "Zustand",
+  active: "Aktiv",
+  inactive: "Deaktiviert",
+  expired: "Abgelaufen",
+  limited: "durch Richtlinie begrenzt",
+  signedInWith: "diese Sitzung",
+  lastUsed: "Zuletzt verwendet",
+  usedFrom: (service, address) => `${service} von ${address}`,
+  never: "Nie",
+  expires: "Läuft ab",
+  created: "Erstellt",
+  none: "Noch keine Zugriffsschlüssel",
+  noneText: "Erstellen Sie für jedes Programm einen eigenen, damit Sie ihn einzeln ersetzen können.",
+  roleSession: "Eine Rolle hat keine dauerhaften Schlüssel",
+  roleSessionText: "Sie sind mit einer Rolle angemeldet. Ihre Programme erhalten befristete Schlüssel von STS.",
+  createKey: "Schlüssel erstellen",
+  nameHint: "Zum Beispiel das Programm, das ihn verwenden wird.",
+  inDays: (days) => `In ${count(days)} Tagen`,
+  onDay: "An einem Datum",
+  day: "Datum (UTC)",
+  newKey: "Ihr neuer Schlüssel",
+  shownOnce: "Kopieren Sie den geheimen Schlüssel jetzt. Er wird nie wieder angezeigt.",
+  done: "Fertig",
+  rename: "Umbenennen",
+  deactivate: "Deaktivieren",
+  activate: "Aktivieren",
+  deactivated: (key) => `${key} wurde deaktiviert.`,
+  activated: (key) => `${key} wurde aktiviert.`,
+  rotate: "Erneuern",
+  rotateKey: (key) => `${key} erneuern`,
+  rotateText:
+    "Der Schlüssel erhält ein neues Geheimnis und behält Kennung und Rechte. Tragen Sie es in jedes Programm ein, das ihn verwendet.",
+  oldSecret: "Das alte Geheimnis verfällt",
+  now: "Sofort",
+  inAnHour: "In einer Stunde",
+  inADay: "In einem Tag",
+  deleteKey: (key) => `${key} löschen`,
+  deleteText:
+    "Programme, die diesen Schlüssel verwenden, verlieren ihren Zugriff endgültig. Ihre Dateien bleiben erhalten. Im Zweifel deaktivieren Sie ihn zuerst.",
+  connect: "Ein Programm verbinden",
+  connectText:
+    "Ersetzen Sie die großgeschriebenen Platzhalter. Wenn Sie einen Schlüssel erstellen, ist er in diesen Zeilen schon eingetragen.",
+  program: "Programm",
+  veeam:
+    "Fügen Sie ein Object-Storage-Repository vom Typ „S3 Compatible“ mit diesen Werten hinzu. Verwenden Sie für unveränderliche Sicherungen einen Bucket mit Object Lock, aber ohne Standardaufbewahrung und Lebenszyklusregeln.",
+  veeamNeedsHttps:
+    "Veeam verlangt HTTPS, aber diese Adresse verwendet HTTP. Fragen Sie den Betreiber nach einer HTTPS-Adresse.",
+};
