@@ -45,7 +45,7 @@ export function BucketList() {
   const choice = (title: string, value: string, chosen: boolean) => (
     <Button
       variant="default"
-      bg={chosen ? "var(--subtle)" : undefined}
+      bg={chosen ? undefined : "transparent"}
       c={chosen ? undefined : "dimmed"}
       aria-pressed={chosen}
       onClick={() => setView(value)}

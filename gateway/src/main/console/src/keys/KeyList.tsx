@@ -57,7 +57,7 @@ export function KeyTable({ account, user }: KeyOwner) {
       ),
     },
     { title: t.state, width: 130, cell: (key) => <KeyState of={key} /> },
-    { title: t.lastUsed, width: 140, wideOnly: true, cell: (key) => <LastUse of={key} /> },
+    { title: t.lastUsed, width: 180, wideOnly: true, cell: (key) => <LastUse of={key} /> },
     {
       title: t.expires,
       width: 120,

@@ -48,7 +48,7 @@ export const de: typeof en = {
     "Programme, die diesen Schlüssel verwenden, verlieren ihren Zugriff endgültig. Ihre Dateien bleiben erhalten. Im Zweifel deaktivieren Sie ihn zuerst.",
   connect: "Ein Programm verbinden",
   connectText:
-    "Ersetzen Sie die großgeschriebenen Platzhalter. Wenn Sie einen Schlüssel erstellen, ist er in diesen Zeilen schon eingetragen.",
+    "Ersetzen Sie die Werte, die mit YOUR_ beginnen. Wenn Sie einen Schlüssel erstellen, ist er in diesen Zeilen schon eingetragen.",
   program: "Programm",
   veeam:
     "Fügen Sie ein Object-Storage-Repository vom Typ „S3 Compatible“ mit diesen Werten hinzu. Verwenden Sie für unveränderliche Sicherungen einen Bucket mit Object Lock, aber ohne Standardaufbewahrung und Lebenszyklusregeln.",

@@ -72,7 +72,7 @@ final class ListingCommands {
                 mixinStandardHelpOptions = true)
         int options() throws AdminFailure {
             try (AdminClient client = admin.client()) {
-                admin.print(client.ask("GET", Map.of(), "bucket-options"));
+                admin.print(client.get("bucket-options"));
             }
             return 0;
         }

@@ -26,7 +26,8 @@ public final class NamedPrefixes {
             throws RequestException {
         List<Statement> permissions = new ArrayList<>();
         for (Match.Source source : Match.Source.values()) {
-            rights.policies(source).forEach(held -> permissions.addAll(held.statements().permissions()));
+            rights.policies(source)
+                    .forEach(held -> permissions.addAll(held.statements().permissions()));
         }
         if (policy != null) {
             permissions.addAll(policy.statements().permissions());

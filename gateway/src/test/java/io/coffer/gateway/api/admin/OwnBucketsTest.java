@@ -21,7 +21,8 @@ final class OwnBucketsTest extends TenantsFixture {
     @Test
     void anAccountSeesAllItsBucketsAndNoOthers() {
         use(key("'account':'lab'"));
-        assertThat(all("own-buckets?limit=2", "name")).containsExactly("archive", "homes", "inbox", "reports", "secrets");
+        assertThat(all("own-buckets?limit=2", "name"))
+                .containsExactly("archive", "homes", "inbox", "reports", "secrets");
         assertThat(all("own-buckets?contains=R", "name")).containsExactly("archive", "reports", "secrets");
         assertThat(shown()).first().isEqualTo("archive [\"\"] 0");
         use(ROOT_KEY);
@@ -38,7 +39,8 @@ final class OwnBucketsTest extends TenantsFixture {
                 {'Effect':'Allow','Action':'s3:ListBucket','Resource':['arn:aws:s3:::reports','arn:aws:s3:::letters']}""");
         use(ann);
         assertThat(shown())
-                .containsExactly("homes [\"home/ann/\",\"shared/\"] null", "inbox [\"scans/\"] null", "reports [\"\"] 0");
+                .containsExactly(
+                        "homes [\"home/ann/\",\"shared/\"] null", "inbox [\"scans/\"] null", "reports [\"\"] 0");
         assertThat(call("GET own-buckets?limit=1").get("next").asString()).isEqualTo("homes");
         assertThat(call("GET own-buckets?limit=3").get("next").isNull()).isTrue();
     }
@@ -61,7 +63,9 @@ final class OwnBucketsTest extends TenantsFixture {
         assertThat(options.get("naming").asString()).isEqualTo("b2style");
         assertThat(options.get("versioning").asBoolean()).isFalse();
         assertThat(options.get("objectLock").asBoolean()).isTrue();
-        assertThat(options.get("protections").valueStream().filter(choice -> choice.get("isDefault").asBoolean()))
+        assertThat(options.get("protections")
+                        .valueStream()
+                        .filter(choice -> choice.get("isDefault").asBoolean()))
                 .singleElement()
                 .matches(choice -> choice.get("region").asString().equals("us-east-1"));
     }

@@ -85,6 +85,9 @@ final class BucketChoices {
         return policies.values().stream()
                 .filter(policy -> sites.include(policy.sites()))
                 .map(policy -> new ProtectionChoice(
-                        region, policy.name(), policy.large().toString(), policy.name().equals(standard)));
+                        region,
+                        policy.name(),
+                        policy.large().toString(),
+                        policy.name().equals(standard)));
     }
 }
