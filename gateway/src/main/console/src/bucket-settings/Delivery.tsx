@@ -41,7 +41,9 @@ function Host({ cacheControl }: { cacheControl?: string }) {
               [
                 t.audience,
                 policy === "public" ? (
-                  <State key="public" tone="warning">{t.audiencePublic}</State>
+                  <State key="public" tone="warning">
+                    {t.audiencePublic}
+                  </State>
                 ) : policy === "signed" ? (
                   t.audienceSigned
                 ) : (

@@ -64,7 +64,7 @@ export function EditDialog<T extends object>(props: Editable<T> & { before: T; o
             <Text c="dimmed">{t.notJson}</Text>
           )}
         </Stack>
-        <Stack gap={4} miw={0}>
+        <Stack gap={4} miw={0} pos="sticky" top={64} h="fit-content">
           <Text fw={500}>{t.document}</Text>
           <JsonEditor label={t.document} value={text} onChange={setText} />
         </Stack>

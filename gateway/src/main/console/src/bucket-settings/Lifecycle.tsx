@@ -140,7 +140,7 @@ function ExpirationFields({ value, onChange }: Fields<Expiration | undefined>) {
   const kind = kindOf(value);
   return (
     <>
-      <SimpleGrid cols={2}>
+      <SimpleGrid cols={2} style={{ alignItems: "end" }}>
         <SelectField
           label={t.expiration}
           choices={{ never: t.never, days: t.afterDays, date: t.onDate, markers: t.onlyMarkers }}

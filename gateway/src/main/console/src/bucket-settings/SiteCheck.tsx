@@ -21,7 +21,7 @@ export function SiteCheck() {
     <Loaded query={check} height={22}>
       {({ hosts, problems }) => (
         <>
-          <Group gap="xs" className="wraps">
+          <Group gap="xs" className="wraps" display={hosts.length > 0 ? undefined : "none"}>
             {problems.length === 0 && <State tone="good">{t.siteWorks}</State>}
             {hosts.map((host) => (
               <Anchor key={host} href={`${protocol}//${host}${port && `:${port}`}/`} target="_blank" rel="noreferrer">

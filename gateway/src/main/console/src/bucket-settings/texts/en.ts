@@ -25,7 +25,7 @@ export const en = {
   switchedOff: (setting: string, source: string) =>
     `An administrator has switched this off (${setting}, from ${source}).`,
   versioning: "Versioning",
-  versioningText: "Keeps overwritten and deleted files, so that you can restore them.",
+  versioningText: "Lets you restore overwritten and deleted files.",
   suspended: "Suspended",
   versioningOn: "Every change creates a version, which takes space until you or a lifecycle rule delete it.",
   versioningSuspended: "Changes create no new versions. Existing versions stay.",
@@ -48,7 +48,7 @@ export const en = {
   unitDays: "Days",
   unitYears: "Years",
   lifecycle: "Lifecycle",
-  lifecycleText: "Deletes old files, versions and unfinished uploads automatically.",
+  lifecycleText: "Deletes old files, versions and unfinished uploads.",
   lifecycleWarning:
     "Rules also apply to existing objects, and can delete them as soon as you save. Without versioning, that is permanent.",
   minioElement:
@@ -77,7 +77,7 @@ export const en = {
   noAction: "no action yet",
   paused: "off",
   encryption: "Encryption",
-  encryptionText: "Encrypts new objects on the disks. Existing objects stay as they are.",
+  encryptionText: "Encrypts new objects. Existing ones stay as they are.",
   defaultEncryption: "Default encryption",
   sseS3: "With the store's key (SSE-S3)",
   sseS3Text: "Readers and writers need no further permission.",

@@ -46,7 +46,8 @@ export const en = {
   deleteText:
     "Programs that use this key lose their access permanently. Their files stay. If you are unsure, deactivate it first.",
   connect: "Connect a program",
-  connectText: "Replace the values that begin with YOUR_. When you create a key, these lines come with the key filled in.",
+  connectText:
+    "Replace the values that begin with YOUR_. When you create a key, these lines come with the key filled in.",
   program: "Program",
   veeam:
     "Add an object storage repository of the type “S3 Compatible” with these values. For immutable backups, use a bucket with Object Lock, but without default retention or lifecycle rules.",
