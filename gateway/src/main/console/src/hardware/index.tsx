@@ -1,4 +1,79 @@
-// PLACEHOLDER
+import { Button } from "@mantine/core";
+import { Plus } from "lucide-react";
+import { Route, Routes } from "react-router";
+import { bytes } from "../language/format";
+import { useSession } from "../session/useSession";
+import { useDialog } from "../ui/Dialog";
+import { Loaded } from "../ui/Loaded";
+import { Page } from "../ui/Page";
+import { AddNode } from "./AddNode";
+import { Attention } from "./Attention";
+import { AddDisk } from "./diskDialogs";
+import { Floor } from "./Floor";
+import { Groups } from "./Groups";
+import "./hardware.css";
+import { spaceOf, useInventory } from "./inventory";
+import { Nodes } from "./Nodes";
+import { Panel } from "./Panel";
+import { Repair } from "./Repair";
+import { t } from "./texts";
+
+const TABS = [
+  { title: t.disks, to: "/hardware" },
+  { title: t.nodes, to: "/hardware/nodes" },
+  { title: t.groups, to: "/hardware/groups" },
+];
+
 export default function Hardware() {
-  return null;
+  const { may } = useSession();
+  const [dialog, open] = useDialog();
+  const query = useInventory();
+  const { nodes = [], single = true } = query.data ?? {};
+  const disks = nodes.flatMap((node) => node.disks);
+  const [used, total] = spaceOf(disks);
+  const actions = query.data && (
+    <>
+      {may("ReplaceDisk") && (
+        <Button variant="default" onClick={() => open((close) => <AddDisk single={single} onClose={close} />)}>
+          {t.addDisk}
+        </Button>
+      )}
+      {!single && may("CreateJoinToken") && (
+        <Button leftSection={<Plus />} onClick={() => open((close) => <AddNode nodes={nodes} onClose={close} />)}>
+          {t.addNode}
+        </Button>
+      )}
+    </>
+  );
+  return (
+    <Page
+      title={t.hardware}
+      description={query.data && t.summary(nodes.length, disks.length, bytes(used), bytes(total))}
+      actions={actions}
+      tabs={single ? undefined : TABS}
+    >
+      <Loaded query={query} height={320}>
+        {(inventory) => (
+          <>
+            <Routes>
+              <Route
+                index
+                element={
+                  <>
+                    <Repair />
+                    <Attention {...inventory} />
+                    <Floor {...inventory} />
+                  </>
+                }
+              />
+              <Route path="nodes" element={<Nodes nodes={nodes} />} />
+              <Route path="groups" element={<Groups nodes={nodes} />} />
+            </Routes>
+            <Panel {...inventory} />
+          </>
+        )}
+      </Loaded>
+      {dialog}
+    </Page>
+  );
 }

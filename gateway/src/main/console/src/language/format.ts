@@ -47,3 +47,7 @@ export function relativeTime(moment: Moment): string {
   if (Math.abs(seconds) > 14 * DAY) return date(moment);
   return Math.abs(seconds) < 45 ? relative.format(0, "second") : relative.format(...inLargestUnit(seconds));
 }
+
+/** A remark of the server as a sentence. A name such as `gateway-1` at its beginning keeps its letter case. */
+export const sentence = (remark: string) =>
+  remark.replace(/^[a-z](?=[a-z]*[ :])/, (first) => first.toUpperCase()).replace(/[^.]$/, "$&.");

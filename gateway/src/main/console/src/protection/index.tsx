@@ -1,4 +1,155 @@
-// PLACEHOLDER
+import { Button, Grid, Menu, Stack } from "@mantine/core";
+import { Plus, ShieldCheck } from "lucide-react";
+import { useRef } from "react";
+import { useSearchParams } from "react-router";
+import { type Schema, useAdmin } from "../api/admin";
+import { rowsOf } from "../api/queries";
+import { sentence } from "../language/format";
+import { useSession } from "../session/useSession";
+import { AsCommand, shell } from "../ui/Command";
+import { type Column, DataTable } from "../ui/DataTable";
+import { useDialog } from "../ui/Dialog";
+import { Empty } from "../ui/Empty";
+import { Loaded } from "../ui/Loaded";
+import { Page, Section } from "../ui/Page";
+import { menuColumn } from "../ui/RowMenu";
+import { common } from "../ui/texts";
+import { Name, State } from "../ui/values";
+import { Defaults } from "./Defaults";
+import { DefinitionFields } from "./DefinitionFields";
+import { type Definition, definitionOf, optionsOf } from "./definition";
+import { CreatePolicy, DeletePolicy, SetDefault } from "./dialogs";
+import { domainName, overheadOf, Plan } from "./Plan";
+import { t } from "./texts";
+
+type Policy = Schema["ListedProtection"];
+
+function PolicyState({ policy }: { policy: Policy }) {
+  if (policy.lacks) {
+    return (
+      <span title={sentence(policy.lacks)}>
+        <State tone="warning">{t.lacksHardware}</State>
+      </span>
+    );
+  }
+  return policy.volumes > 0 ? <State tone="good">{t.ready}</State> : <State tone="neutral">{t.noVolumes}</State>;
+}
+
+const COLUMNS: Column<Policy>[] = [
+  { title: common.name, cell: (policy) => <Name>{policy.name}</Name> },
+  { title: t.largeObjects, width: 130, wideOnly: true, cell: (policy) => policy.large },
+  {
+    title: t.smallObjects,
+    wideOnly: true,
+    cell: (policy) => (policy.small === policy.large ? policy.small : t.below(policy.small, policy.smallBelow)),
+  },
+  {
+    title: t.across,
+    wideOnly: true,
+    cell: ({ across, sites }) => `${across ? domainName(across) : t.automatic}${sites && ` (${sites})`}`,
+  },
+  { title: t.overhead, width: 100, alignRight: true, wideOnly: true, cell: (policy) => overheadOf(policy.large) },
+  { title: t.state, width: 160, cell: (policy) => <PolicyState policy={policy} /> },
+];
+
 export default function Protection() {
-  return null;
+  const { may } = useSession();
+  const [dialog, open] = useDialog();
+  const policies = useAdmin("get", "/v1/protection/policies");
+  const defaults = useAdmin("get", "/v1/protection/default");
+  const [parameters, setParameters] = useSearchParams();
+  const planner = useRef<HTMLDivElement>(null);
+  const planned = definitionOf({ large: defaults.data?.configured, ...Object.fromEntries(parameters) });
+  const plan = (definition: Definition) =>
+    setParameters(
+      Object.entries(definition).filter(([, value]) => value),
+      { replace: true },
+    );
+  const showPlan = (policy: Policy) => {
+    plan(definitionOf({ ...policy, ...(policy.small === policy.large && { smallBelow: "" }) }));
+    planner.current?.scrollIntoView({ block: "center" });
+  };
+  const create = () => open((close) => <CreatePolicy planned={planned} onClose={close} />);
+  const names = policies.data?.items.map((policy) => policy.name) ?? [];
+  const setDefault = (initial: string) =>
+    open((close) => <SetDefault policies={names} initial={initial} onClose={close} />);
+  const menu = menuColumn<Policy>(
+    (policy) => policy.name,
+    (policy) => (
+      <>
+        <Menu.Item onClick={() => showPlan(policy)}>{t.showPlan}</Menu.Item>
+        {may("PutDefaultProtection") && <Menu.Item onClick={() => setDefault(policy.name)}>{t.makeDefault}</Menu.Item>}
+        {may("DeleteProtectionPolicy") && policy.name !== defaults.data?.configured && (
+          <Menu.Item color="red" onClick={() => open((close) => <DeletePolicy policy={policy.name} onClose={close} />)}>
+            {common.delete}
+          </Menu.Item>
+        )}
+      </>
+    ),
+  );
+  const mayCreate = may("CreateProtectionPolicy") && planned.large;
+  return (
+    <Page
+      title={t.protection}
+      description={t.protectionText}
+      actions={
+        mayCreate && (
+          <Button leftSection={<Plus />} onClick={create}>
+            {t.createPolicy}
+          </Button>
+        )
+      }
+    >
+      <DataTable
+        label={t.policies}
+        rows={rowsOf(policies, (answer) => answer.items)}
+        rowKey={(policy) => policy.name}
+        columns={[...COLUMNS, menu]}
+        empty={<Empty icon={ShieldCheck} title={t.noPolicies} text={t.protectionText} />}
+      />
+      <Loaded query={defaults}>
+        {(current) => (
+          <>
+            <Section
+              title={t.defaults}
+              description={t.defaultsText}
+              actions={
+                may("PutDefaultProtection") && (
+                  <Button size="xs" variant="default" onClick={() => setDefault(current.policy)}>
+                    {t.setDefault}
+                  </Button>
+                )
+              }
+            >
+              <Defaults defaults={current} />
+            </Section>
+            <Section
+              title={t.planner}
+              description={t.plannerText}
+              actions={
+                mayCreate && (
+                  <Button size="xs" variant="default" onClick={create}>
+                    {t.saveAsPolicy}
+                  </Button>
+                )
+              }
+            >
+              <Grid ref={planner} gap="xl">
+                <Grid.Col span={{ base: 12, md: 5 }}>
+                  <Stack gap="sm">
+                    <DefinitionFields value={planned} onChange={plan} />
+                    <AsCommand command={shell("coffer admin protection plan", optionsOf(planned))} />
+                  </Stack>
+                </Grid.Col>
+                <Grid.Col span={{ base: 12, md: 7 }}>
+                  <Plan definition={planned} />
+                </Grid.Col>
+              </Grid>
+            </Section>
+          </>
+        )}
+      </Loaded>
+      {dialog}
+    </Page>
+  );
 }

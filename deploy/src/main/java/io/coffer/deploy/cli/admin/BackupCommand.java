@@ -89,7 +89,7 @@ final class BackupCommand extends Noun {
         Map<String, Object> order = order(options.at(location), writer);
         order.put("takeOver", takeOver);
         try (AdminClient client = admin.client()) {
-            admin.print(make(client, order));
+            admin.print(await(client, client.post(order, "backup")));
         }
         return 0;
     }
@@ -133,11 +133,22 @@ final class BackupCommand extends Noun {
                             "a schedule outlasts temporary keys: give permanent ones, without AWS_SESSION_TOKEN");
                 }
                 // A schedule that can't work fails here, in front of the operator, and leaves the old one in force.
-                make(client, order);
+                await(client, client.post(order, "backup"));
                 order.putAll(Map.of("every", every, "last", rule.last(), "days", rule.days()));
                 client.put(order, "backup", "schedule");
             }
             admin.print(client.get("backup", "schedule"));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "now",
+            description = "Create a backup with the target and the passphrase of the schedule, and wait for it.",
+            mixinStandardHelpOptions = true)
+    int now() throws AdminFailure, InterruptedException {
+        try (AdminClient client = admin.client()) {
+            admin.print(await(client, client.post(Map.of(), "backup", "schedule", "run")));
         }
         return 0;
     }
@@ -183,10 +194,9 @@ final class BackupCommand extends Noun {
         return order;
     }
 
-    /** Orders a backup, and shows its progress until it is whole. */
-    private static JsonNode make(AdminClient client, Map<String, Object> order)
-            throws AdminFailure, InterruptedException {
-        JsonNode backup = client.post(order, "backup");
+    /** Shows the progress of a backup until it is complete. */
+    private static JsonNode await(AdminClient client, JsonNode begun) throws AdminFailure, InterruptedException {
+        JsonNode backup = begun;
         JsonNode job = backup.path("job");
         long told = System.nanoTime();
         while (backup.path("state").asString("").equals("RUNNING")) {

@@ -69,6 +69,30 @@ final class AdminClusterTest extends AdminFixture {
     }
 
     @Test
+    void aDiskCountsItsVolumesAndThoseThatCannotBeRead() {
+        Member healthy = new Member(node(1), disk(1));
+        Member failed = new Member(node(1), disk(2));
+        group.given()
+                .map(ClusterMap.of(
+                        1,
+                        List.of(new Node(node(1), "site/rack/node", "")),
+                        List.of(
+                                new Disk(disk(1), node(1), "/a", Disk.State.HEALTHY, 100, 40),
+                                new Disk(disk(2), node(1), "/b", Disk.State.FAILED, 100, 30),
+                                Disk.placeholder(node(1), "/c")),
+                        List.of(copies(1, healthy, failed), copies(2, failed))));
+
+        assertThat(ok("GET", "/v1/disks", "").get("items"))
+                .map(disk -> disk.get("volumes") + " " + disk.get("unreadableVolumes") + " " + disk.get("placeholder"))
+                .containsExactly("1 0 false", "2 1 false", "0 0 true");
+    }
+
+    private static Volume copies(long id, Member... members) {
+        ProtectionScheme scheme = new ProtectionScheme.Replicated(members.length);
+        return new Volume(new VolumeId(id), 1, scheme.toString(), scheme, Volume.State.OPEN, List.of(members));
+    }
+
+    @Test
     void aFullDiskIsNamedThoughTheMetadataOnItHaveNoRoomForTheNews() {
         group.given()
                 .map(ClusterMap.of(

@@ -213,6 +213,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             F         POST backup {'location':'/backups'}
             FOR       GET backup/schedule
             F         PUT backup/schedule {'location':'/backups','every':'6h'}
+            F         POST backup/schedule/run
             F         DELETE backup/schedule
             FOR       GET jobs
             FOR       GET jobs/lifecycle

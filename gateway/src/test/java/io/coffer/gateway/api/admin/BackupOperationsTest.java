@@ -112,6 +112,17 @@ final class BackupOperationsTest extends AdminFixture {
         assertThat(jobsAfter(Duration.ofDays(1))).isEqualTo(3);
     }
 
+    @Test
+    void aScheduleRunsOnRequestWithItsOwnPassphrase() throws Exception {
+        refused(run("POST", "/v1/backup/schedule/run", ""), 404, "NoSuchSchedule");
+        ok("PUT", "/v1/backup/schedule", HOURLY);
+
+        assertThat(ok("POST", "/v1/backup/schedule/run", "").get("location").asString())
+                .isEqualTo("/backup");
+        assertThat(job().order().key()).isEqualTo("c2VjcmV0");
+        refused(run("POST", "/v1/backup/schedule/run", ""), 409, "BackupRunning");
+    }
+
     private long jobsAfter(Duration time) throws Exception {
         pass(time);
         backups.beginScheduled(first.id());

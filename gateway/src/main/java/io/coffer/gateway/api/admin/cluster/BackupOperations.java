@@ -86,7 +86,17 @@ final class BackupOperations {
 
     ListedBackup create(AdminRequest request)
             throws AdminException, RefusedException, RequestException, BackupException {
-        BackupOrder order = order(request, request.flag("takeOver"));
+        return begin(order(request, request.flag("takeOver")));
+    }
+
+    /** Needs no passphrase, because the schedule stores it. */
+    ListedBackup runSchedule(AdminRequest request)
+            throws AdminException, RefusedException, RequestException, BackupException {
+        return begin(schedule().order());
+    }
+
+    private ListedBackup begin(BackupOrder order)
+            throws AdminException, RefusedException, RequestException, BackupException {
         ClusterMap map = map();
         BackupJob job = jobs.begin(order, writerOf(order, map))
                 .orElseThrow(() -> new AdminException(
@@ -104,9 +114,13 @@ final class BackupOperations {
     }
 
     ListedSchedule getSchedule(AdminRequest request) throws AdminException, BackupException {
-        return ListedSchedule.of(jobs.agenda()
+        return ListedSchedule.of(schedule());
+    }
+
+    private BackupSchedule schedule() throws AdminException, BackupException {
+        return jobs.agenda()
                 .schedule()
-                .orElseThrow(() -> new AdminException(404, "NoSuchSchedule", "no backups are scheduled")));
+                .orElseThrow(() -> new AdminException(404, "NoSuchSchedule", "no backups are scheduled"));
     }
 
     ListedSchedule putSchedule(AdminRequest request)

@@ -211,6 +211,12 @@ public final class ClusterRoutes {
                                 Field.count("days", "The number of days for which backups are kept."))
                         .lenient()
                         .answers(BackupOperations.ListedSchedule.class, backups::putSchedule),
+                route(
+                                "RunBackupSchedule",
+                                "POST backup/schedule/run",
+                                FULL,
+                                "Begins a backup now, with the target and the passphrase of the schedule. 404 NoSuchSchedule without one, 409 BackupRunning while another is under way.")
+                        .answers(BackupOperations.ListedBackup.class, backups::runSchedule),
                 route("DeleteBackupSchedule", "DELETE backup/schedule", FULL, "Removes the backup schedule.")
                         .does(backups::deleteSchedule));
     }

@@ -4,7 +4,10 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.RepairStatus;
+import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
@@ -23,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Disks in the admin interface: which there are, why one isn't healthy, and what an operator says of them. Thread-safe. */
 final class DiskOperations {
@@ -46,7 +51,16 @@ final class DiskOperations {
             String reason,
 
             long totalBytes,
-            long freeBytes) {}
+            long freeBytes,
+
+            @Meaning("Whether it only keeps an empty path from becoming a disk after an adoption.")
+            boolean placeholder,
+
+            @Meaning("The volumes that have a member on it, or are moving one away from it.")
+            int volumes,
+
+            @Meaning("Those of its volumes that cannot be read completely now.")
+            int unreadableVolumes) {}
 
     Page<ListedDisk> list(AdminRequest request) throws RefusedException, RequestException {
         return Page.all(listed(map(), false));
@@ -59,6 +73,9 @@ final class DiskOperations {
 
     private List<ListedDisk> listed(ClusterMap map, boolean troubledOnly) {
         Map<NodeId, Optional<List<DiskStatus>>> told = new HashMap<>();
+        Map<DiskId, Integer> volumes = countByDisk(map.volumes().values().stream());
+        Map<DiskId, Integer> unreadable =
+                countByDisk(map.volumes().values().stream().filter(volume -> !RepairStatus.isReadable(map, volume)));
         return DiskStates.now(map, node -> ask(map, node)).stream()
                 .filter(disk -> !troubledOnly || disk.state() != Disk.State.HEALTHY)
                 .sorted(Comparator.comparing((Disk disk) -> ClusterJson.name(map, disk.node()))
@@ -74,8 +91,20 @@ final class DiskOperations {
                                 ? ""
                                 : DiskStates.reason(disk, told.computeIfAbsent(disk.node(), node -> ask(map, node))),
                         disk.totalBytes(),
-                        disk.freeBytes()))
+                        disk.freeBytes(),
+                        disk.isPlaceholder(),
+                        volumes.getOrDefault(disk.id(), 0),
+                        unreadable.getOrDefault(disk.id(), 0)))
                 .toList();
+    }
+
+    private static Map<DiskId, Integer> countByDisk(Stream<Volume> volumes) {
+        return volumes.flatMap(volume -> volume.members().stream()
+                        .flatMap(member ->
+                                Stream.concat(Stream.of(member.location()), Stream.ofNullable(member.previous())))
+                        .map(Member.Location::disk)
+                        .distinct())
+                .collect(Collectors.toMap(disk -> disk, disk -> 1, Integer::sum));
     }
 
     private Optional<List<DiskStatus>> ask(ClusterMap map, NodeId id) {

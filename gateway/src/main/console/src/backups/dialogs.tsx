@@ -1,0 +1,118 @@
+import { Checkbox, NumberInput, SimpleGrid, Text, TextInput } from "@mantine/core";
+import { useState } from "react";
+import { admin, answer, type Schema } from "../api/admin";
+import { shell } from "../ui/Command";
+import { FormDialog } from "../ui/Dialog";
+import { showDone } from "../ui/notices";
+import { TargetFields } from "./TargetFields";
+import { argumentsOf, completed, isMistyped, NO_TARGET, orderOf, type Target } from "./target";
+import { t } from "./texts";
+
+interface Props {
+  /** The values with which the form begins. */
+  initial: Partial<Target>;
+  onClose: () => void;
+}
+
+export function BackUp({ initial, onClose }: Props) {
+  const [target, setTarget] = useState({ ...NO_TARGET, ...initial });
+  const [takeOver, setTakeOver] = useState(false);
+  const backUp = async () => {
+    await completed(await answer(admin.POST("/v1/backup", { body: { ...orderOf(target), takeOver } })));
+    showDone(t.backedUp);
+  };
+  return (
+    <FormDialog
+      title={t.backUpNow}
+      size="lg"
+      submit={t.backUp}
+      disabled={isMistyped(target)}
+      onClose={onClose}
+      command={shell("coffer admin backup create", argumentsOf(target), takeOver && "--take-over")}
+      onSubmit={backUp}
+    >
+      <TargetFields value={target} onChange={setTarget} />
+      <Checkbox
+        label={t.takeOver}
+        description={t.takeOverHint}
+        checked={takeOver}
+        onChange={(event) => setTakeOver(event.target.checked)}
+      />
+    </FormDialog>
+  );
+}
+
+export function EditSchedule({ initial, schedule, onClose }: Props & { schedule?: Schema["ListedSchedule"] }) {
+  const [target, setTarget] = useState({ ...NO_TARGET, ...initial });
+  const [every, setEvery] = useState(schedule?.every ?? "1h");
+  const [last, setLast] = useState(schedule?.last ?? 24);
+  const [days, setDays] = useState(schedule?.days ?? 30);
+  // A schedule that cannot work fails here, and leaves the former one as it is.
+  const save = async () => {
+    const order = orderOf(target);
+    await completed(await answer(admin.POST("/v1/backup", { body: order })));
+    await admin.PUT("/v1/backup/schedule", { body: { ...order, every, last, days } });
+    showDone(t.scheduled);
+  };
+  const whole = { allowDecimal: false, allowNegative: false, hideControls: true };
+  return (
+    <FormDialog
+      title={t.scheduleBackups}
+      size="lg"
+      submit={t.backUpAndSchedule}
+      disabled={isMistyped(target) || last + days === 0}
+      onClose={onClose}
+      command={shell(
+        "coffer admin backup schedule",
+        argumentsOf(target),
+        ["--every", every],
+        last > 0 && ["--last", last],
+        days > 0 && ["--days", days],
+      )}
+      onSubmit={save}
+    >
+      <TargetFields value={target} onChange={setTarget} />
+      <SimpleGrid cols={{ base: 1, xs: 3 }}>
+        <TextInput
+          label={t.interval}
+          description={t.intervalHint}
+          required
+          value={every}
+          onChange={(event) => setEvery(event.target.value)}
+        />
+        <NumberInput
+          label={t.keepLast}
+          description={t.keepLastHint}
+          {...whole}
+          value={last || ""}
+          onChange={(value) => setLast(Number(value))}
+        />
+        <NumberInput
+          label={t.keepDays}
+          description={t.keepDaysHint}
+          {...whole}
+          value={days || ""}
+          onChange={(value) => setDays(Number(value))}
+        />
+      </SimpleGrid>
+      <Text size="sm" c="dimmed">
+        {t.scheduleHint}
+      </Text>
+    </FormDialog>
+  );
+}
+
+export function EndSchedule({ onClose }: { onClose: () => void }) {
+  return (
+    <FormDialog
+      title={t.endSchedule}
+      submit={t.endSchedule}
+      destructive
+      onClose={onClose}
+      command="coffer admin backup schedule --off"
+      onSubmit={() => admin.DELETE("/v1/backup/schedule")}
+    >
+      <Text size="sm">{t.endScheduleText}</Text>
+    </FormDialog>
+  );
+}

@@ -1,0 +1,66 @@
+import { admin, answer, type Schema } from "../api/admin";
+import { sentence } from "../language/format";
+import { t } from "./texts";
+
+/** The fields of a backup's target, as they are typed. */
+export interface Target {
+  location: string;
+  node: string;
+  encrypted: boolean;
+  passphrase: string;
+  repeated: string;
+  endpoint: string;
+  region: string;
+  accessKey: string;
+  secretKey: string;
+  authorities: string;
+}
+
+export const NO_TARGET: Target = {
+  location: "",
+  node: "",
+  encrypted: true,
+  passphrase: "",
+  repeated: "",
+  endpoint: "",
+  region: "",
+  accessKey: "",
+  secretKey: "",
+  authorities: "",
+};
+
+export const isBucket = (target: Target) => target.location.startsWith("s3://");
+
+export const isMistyped = (target: Target) => target.encrypted && target.passphrase !== target.repeated;
+
+/** The passphrase is sent as a key file with that content would be. */
+export function orderOf(target: Target) {
+  const { location, node, endpoint, region, accessKey, secretKey, authorities } = target;
+  const key = target.encrypted ? btoa(String.fromCharCode(...new TextEncoder().encode(target.passphrase))) : "";
+  const access = { endpoint, region: region || "us-east-1", accessKey, secretKey, authorities };
+  return { location, node, key, ...(isBucket(target) && access) };
+}
+
+export function argumentsOf(target: Target): string[] {
+  const bucket = isBucket(target);
+  return [
+    target.location || "PLACE",
+    ...(target.encrypted ? ["--key-file", "/etc/coffer/backup.key"] : ["--unencrypted"]),
+    ...(bucket && target.endpoint ? ["--endpoint", target.endpoint] : []),
+    ...(bucket && target.authorities ? ["--ca-file", "ca.pem"] : []),
+    ...(target.node ? ["--node", target.node] : []),
+  ];
+}
+
+const POLL_MILLIS = 500;
+
+/** Waits for the end of a backup, and throws its problem if it fails. */
+export async function completed(begun: Schema["ListedBackup"]) {
+  let backup = begun;
+  while (backup.state === "RUNNING") {
+    await new Promise((resolve) => setTimeout(resolve, POLL_MILLIS));
+    backup = await answer(admin.GET("/v1/backup"));
+    if (backup.job !== begun.job) throw new Error(t.overtaken);
+  }
+  if (backup.state !== "DONE") throw new Error(sentence(backup.problem));
+}

@@ -1,0 +1,74 @@
+import { Code, Text } from "@mantine/core";
+import { bytes, count, sentence } from "../language/format";
+import { common } from "../ui/texts";
+import { Facts } from "../ui/values";
+import { AdoptDisk, DataEffect, RemoveDisk, ReplaceDisk, RetireDisk } from "./diskDialogs";
+import type { Disk, Node } from "./inventory";
+import type { PanelProps } from "./Panel";
+import { Action, ConditionBadge, NodeLink } from "./parts";
+import { t } from "./texts";
+
+export function DiskDetails({ disk, node, inventory, open, leave }: PanelProps & { disk: Disk; node: Node }) {
+  const { single } = inventory;
+  const failed = disk.state === "FAILED";
+  const inUse = !failed && node.state === "UP";
+  const takers = inventory.nodes.filter((other) => other.role === "dataserver" && other !== node);
+  const advice = t.advice[disk.condition];
+  return (
+    <>
+      <Facts
+        facts={[
+          [t.state, <ConditionBadge key="state" of={disk} />],
+          disk.reason !== "" && [t.reason, sentence(disk.reason)],
+          !single && [t.node, <NodeLink key="node" node={node} />],
+          !single && [t.location, node.location || t.noLocation],
+          !failed && [t.used, t.usedOf(bytes(disk.totalBytes - disk.freeBytes), bytes(disk.totalBytes))],
+          !failed && [t.free, bytes(disk.freeBytes)],
+          [t.volumes, count(disk.volumes)],
+          [t.id, <Code key="id">{disk.diskId}</Code>],
+        ]}
+      />
+      {advice && <Text size="sm">{advice}</Text>}
+      {!inUse && !disk.placeholder && <DataEffect disks={[disk]} />}
+      {!inUse && disk.path && (
+        <Action
+          label={t.replace}
+          needs="ReplaceDisk"
+          variant={failed ? "filled" : "default"}
+          onClick={() =>
+            open((close) => <ReplaceDisk disk={disk} node={node} single={single} onClose={close} onDone={leave} />)
+          }
+        >
+          {t.replaceEffect}
+        </Action>
+      )}
+      {!inUse && !disk.placeholder && takers.length > 0 && (
+        <Action
+          label={t.adopt}
+          needs="AdoptDisk"
+          onClick={() => open((close) => <AdoptDisk disk={disk} takers={takers} onClose={close} />)}
+        >
+          {t.adoptEffect}
+        </Action>
+      )}
+      {inUse ? (
+        <Action
+          label={t.showSteps}
+          needs="RemoveDisk"
+          onClick={() => open((close) => <RetireDisk disk={disk} single={single} onClose={close} />)}
+        >
+          {t.retireEffect}
+        </Action>
+      ) : (
+        <Action
+          label={common.remove}
+          needs="RemoveDisk"
+          disabled={disk.volumes > 0}
+          onClick={() => open((close) => <RemoveDisk disk={disk} onClose={close} onDone={leave} />)}
+        >
+          {disk.volumes > 0 ? t.removeDiskLater : t.removeDiskEffect}
+        </Action>
+      )}
+    </>
+  );
+}

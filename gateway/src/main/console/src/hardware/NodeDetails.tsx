@@ -1,0 +1,165 @@
+import { Code, Group, Text, Title } from "@mantine/core";
+import { admin, useAdmin } from "../api/admin";
+import { bytes, count, percent } from "../language/format";
+import { AsCommand, shell } from "../ui/Command";
+import { FormDialog } from "../ui/Dialog";
+import { act } from "../ui/notices";
+import { common } from "../ui/texts";
+import { Facts } from "../ui/values";
+import { DataEffect } from "./diskDialogs";
+import { LIVE, type Node, spaceOf, sum } from "./inventory";
+import type { PanelProps } from "./Panel";
+import { Action, ConditionBadge, DiskLink } from "./parts";
+import { t } from "./texts";
+
+type Props = PanelProps & { node: Node };
+
+const pathOf = (node: Node) => ({ params: { path: { node: node.nodeId } } });
+const membersOn = (node: Node) => sum(node.disks, (disk) => disk.volumes);
+
+export function NodeDetails(props: Props) {
+  const { node, inventory } = props;
+  const groups = useAdmin("get", "/v1/metaservers", {}, LIVE).data?.items ?? [];
+  const joined = groups.filter((group) => group.members.includes(node.label)).length;
+  const [used, total] = spaceOf(node.disks);
+  const stores = node.role === "dataserver";
+  const advice = stores && t.advice[node.condition];
+  return (
+    <>
+      <Facts
+        facts={[
+          [t.state, <ConditionBadge key="state" of={node} />],
+          !inventory.single && [t.role, node.role],
+          !inventory.single && [t.location, node.location || t.noLocation],
+          node.address !== "" && [t.address, node.address],
+          stores && [t.used, t.usedOf(bytes(used), bytes(total))],
+          stores && [t.volumeMembers, count(membersOn(node))],
+          node.role === "metaserver" && [t.groups, t.usedOf(count(joined), count(groups.length))],
+          [t.id, <Code key="id">{node.nodeId}</Code>],
+        ]}
+      />
+      {node.state !== "UP" && <Text size="sm">{advice || t.startNode}</Text>}
+      {!inventory.single && (
+        <>
+          {stores && node.state === "DOWN" && <MarkLost {...props} />}
+          {node.role !== "gateway" && <Drain node={node} />}
+          {node.role === "metaserver" && <Membership {...props} joined={joined} groups={groups.length} />}
+          <Remove {...props} inUse={membersOn(node) + joined > 0} />
+        </>
+      )}
+      {node.disks.length > 0 && (
+        <Title order={3} mt="sm">
+          {t.disks}
+        </Title>
+      )}
+      {node.disks.map((disk) => (
+        <Group key={disk.diskId} gap="xs" wrap="nowrap">
+          <DiskLink disk={disk} />
+          <Text size="sm" c="dimmed" ml="auto" flex="none">
+            {disk.state !== "FAILED" && percent(disk.fill)}
+          </Text>
+          <Group flex="none">
+            <ConditionBadge of={disk} />
+          </Group>
+        </Group>
+      ))}
+    </>
+  );
+}
+
+function Drain({ node }: { node: Node }) {
+  const drain = () => admin.POST("/v1/nodes/{node}/drain", pathOf(node));
+  const undrain = () => admin.POST("/v1/nodes/{node}/undrain", pathOf(node));
+  const stores = node.role === "dataserver";
+  if (node.draining) {
+    return (
+      <Action label={t.undrain} needs="UndrainNode" onClick={() => act(undrain, t.undrained(node.label), drain)}>
+        {stores ? t.drainProgress(membersOn(node)) : t.drainMetaserverEffect}
+        <AsCommand command={shell("coffer admin node undrain", node.label)} />
+      </Action>
+    );
+  }
+  return (
+    <Action label={t.drain} needs="DrainNode" onClick={() => act(drain, t.drained(node.label), undrain)}>
+      {stores ? t.drainEffect : t.drainMetaserverEffect}
+      <AsCommand command={shell("coffer admin node drain", node.label)} />
+    </Action>
+  );
+}
+
+function MarkLost({ node, open, leave }: Props) {
+  const dialog = (close: () => void) => (
+    <FormDialog
+      title={t.markLostTitle(node.label)}
+      submit={t.markLost}
+      destructive
+      onClose={close}
+      onDone={leave}
+      command={shell("coffer admin node lost", node.label)}
+      onSubmit={() => admin.POST("/v1/nodes/{node}/lost", pathOf(node))}
+    >
+      <DataEffect disks={node.disks} />
+      <Text size="sm">{t.markLostText}</Text>
+    </FormDialog>
+  );
+  return (
+    <Action label={t.markLost} needs="GiveUpNode" onClick={() => open(dialog)}>
+      {t.markLostEffect}
+    </Action>
+  );
+}
+
+function Membership({ node, open, joined, groups }: Props & { joined: number; groups: number }) {
+  const add = () => admin.POST("/v1/metaservers/{node}", pathOf(node));
+  const dialog = (close: () => void) => (
+    <FormDialog
+      title={t.leaveGroupsTitle(node.label)}
+      submit={t.leaveGroups}
+      destructive
+      onClose={close}
+      command={shell("coffer admin metaserver remove", node.label)}
+      onSubmit={() => admin.DELETE("/v1/metaservers/{node}", pathOf(node))}
+    >
+      <Text size="sm">{t.leaveGroupsEffect}</Text>
+    </FormDialog>
+  );
+  return (
+    <>
+      {joined < groups && (
+        <Action label={t.joinGroups} needs="AddMetaserver" onClick={() => act(add, t.joinedGroups(node.label))}>
+          {t.joinGroupsEffect}
+          <AsCommand command={shell("coffer admin metaserver add", node.label)} />
+        </Action>
+      )}
+      {joined > 0 && (
+        <Action label={t.leaveGroups} needs="RemoveMetaserver" onClick={() => open(dialog)}>
+          {t.leaveGroupsEffect}
+        </Action>
+      )}
+    </>
+  );
+}
+
+function Remove({ node, open, leave, inUse }: Props & { inUse: boolean }) {
+  const dialog = (close: () => void) => (
+    <FormDialog
+      title={t.removeTitle(node.label)}
+      submit={common.remove}
+      destructive
+      confirmWith={node.label}
+      onClose={close}
+      onDone={leave}
+      command={shell("coffer admin node remove", node.label)}
+      onSubmit={() => admin.DELETE("/v1/nodes/{node}", pathOf(node))}
+    >
+      <Text size="sm">{t.removeNodeText}</Text>
+      {node.role === "gateway" && <Text size="sm">{t.removeGatewayText}</Text>}
+    </FormDialog>
+  );
+  const obstacle = node.role === "dataserver" ? t.removeDataserverLater : t.removeMetaserverLater;
+  return (
+    <Action label={common.remove} needs="RemoveNode" disabled={inUse} onClick={() => open(dialog)}>
+      {inUse ? obstacle : t.removeNodeEffect}
+    </Action>
+  );
+}

@@ -1,0 +1,84 @@
+import { Alert, Group, List, Paper, Progress, Stack, Text } from "@mantine/core";
+import { TriangleAlert } from "lucide-react";
+import { useState } from "react";
+import { type Schema, useAdmin } from "../api/admin";
+import { bytes, count, duration, exactTime, sentence } from "../language/format";
+import { Loaded } from "../ui/Loaded";
+import { Facts, State } from "../ui/values";
+import { LIVE } from "./inventory";
+import { t } from "./texts";
+
+/** Shows the redundancy, and the progress of repair until it is back. */
+export function Repair() {
+  const status = useAdmin("get", "/v1/status", {}, LIVE);
+  const repair = useAdmin("get", "/v1/repair", {}, LIVE);
+  const error = status.error ?? repair.error;
+  // A stale "complete" would mislead, so a failure replaces the last answer.
+  const data = !error && status.data && repair.data ? { word: status.data.redundancy, repair: repair.data } : undefined;
+  const [wasReduced, setWasReduced] = useState(false);
+  if (data && data.word !== "WHOLE" && !wasReduced) setWasReduced(true);
+  return (
+    <Loaded query={{ data, error, refetch: () => Promise.all([status.refetch(), repair.refetch()]) }} height={46}>
+      {({ word, repair }) => (
+        <Paper component="section" aria-label={t.redundancy} withBorder px="md" py="sm">
+          <Stack gap="sm">
+            <Group gap="xs" role="status">
+              <Headline word={word} wasReduced={wasReduced} />
+              <Text size="sm">{consequence(word, repair)}</Text>
+            </Group>
+            {repair.repair !== "DONE" && <Work repair={repair} />}
+            {repair.crowded > 0 && <Text size="sm">{t.crowded(repair.crowded)}</Text>}
+          </Stack>
+        </Paper>
+      )}
+    </Loaded>
+  );
+}
+
+function Headline({ word, wasReduced }: { word: string; wasReduced: boolean }) {
+  if (word === "WHOLE") return <State tone="good">{wasReduced ? t.redundancyBack : t.redundancyComplete}</State>;
+  if (word === "DEGRADED") return <State tone="warning">{t.redundancyReduced}</State>;
+  return <State tone="bad">{word === "AT_RISK" ? t.writesAtRisk : t.dataUnavailable}</State>;
+}
+
+function consequence(word: string, repair: Schema["RepairJson"]): string {
+  const spare = repair.exposure[0]?.spare;
+  if (repair.unavailable > 0) return t.unreadable(repair.unavailable);
+  if (word !== "WHOLE" && repair.redundancy === "WHOLE") return t.metadataLackCopy;
+  if (spare === undefined || spare < 0) return "";
+  return spare === 0 ? t.noSpare : t.spare(spare);
+}
+
+function Work({ repair }: { repair: Schema["RepairJson"] }) {
+  const blocked = repair.obstacles.length > 0;
+  const unknownEnd = blocked ? t.endBlocked : t.endUnknown;
+  return (
+    <>
+      <Progress value={(100 * repair.whole) / Math.max(repair.volumes, 1)} aria-label={t.repair} />
+      <Facts
+        facts={[
+          [t.repair, t.volumesComplete(repair.whole, repair.volumes)],
+          repair.leftBytes > 0 && [
+            t.leftToRebuild,
+            t.left(bytes(repair.leftBytes), repair.uncountedMembers > 0, bytes(repair.bytesPerSecond)),
+          ],
+          repair.waitingChunks > 0 && [t.damagedChunks, count(repair.waitingChunks)],
+          repair.standIns > 0 && [t.standIns, bytes(repair.standInBytes)],
+          [
+            t.expectedEnd,
+            repair.secondsLeft < 0 ? unknownEnd : t.endsIn(duration(repair.secondsLeft), exactTime(repair.expectedEnd)),
+          ],
+        ]}
+      />
+      {blocked && (
+        <Alert color="yellow" icon={<TriangleAlert />} title={t.repairBlocked} className="wraps">
+          <List size="sm" listStyleType="none" p={0} spacing={4}>
+            {repair.obstacles.map((obstacle) => (
+              <List.Item key={obstacle}>{sentence(obstacle)}</List.Item>
+            ))}
+          </List>
+        </Alert>
+      )}
+    </>
+  );
+}

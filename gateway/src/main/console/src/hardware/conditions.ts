@@ -1,0 +1,57 @@
+import {
+  ArrowUpFromLine,
+  Ban,
+  Check,
+  CircleDashed,
+  Lock,
+  type LucideIcon,
+  RefreshCw,
+  TriangleAlert,
+  Unplug,
+  X,
+} from "lucide-react";
+import type { Schema } from "../api/admin";
+import type { Tone } from "../ui/values";
+
+/** How the state of a disk or node is drawn. Those that are `urgent` wait for an operator. */
+export const CONDITIONS = {
+  healthy: { tone: "good", icon: Check, urgent: false },
+  rebuilding: { tone: "warning", icon: RefreshCw, urgent: false },
+  draining: { tone: "neutral", icon: ArrowUpFromLine, urgent: false },
+  nearlyFull: { tone: "warning", icon: TriangleAlert, urgent: false },
+  full: { tone: "warning", icon: Lock, urgent: true },
+  readOnly: { tone: "warning", icon: Lock, urgent: true },
+  placeholder: { tone: "neutral", icon: CircleDashed, urgent: true },
+  unreachable: { tone: "bad", icon: Unplug, urgent: false },
+  down: { tone: "bad", icon: Unplug, urgent: true },
+  failed: { tone: "bad", icon: X, urgent: true },
+  lost: { tone: "bad", icon: Ban, urgent: true },
+  replaced: { tone: "neutral", icon: Ban, urgent: true },
+} satisfies Record<string, { tone: Tone; icon: LucideIcon; urgent: boolean }>;
+
+export type Condition = keyof typeof CONDITIONS;
+
+/** Repair and new volumes avoid a disk with less than a tenth free, and the server counts one with less than 2 % as full. */
+const NEARLY_FULL = 0.9;
+const FULL = 0.98;
+
+export function conditionOfNode(node: Schema["ListedNode"]): Condition {
+  if (node.state === "UP") return node.draining ? "draining" : "healthy";
+  return node.state === "LOST" ? "lost" : "down";
+}
+
+export function conditionOfDisk(
+  disk: Schema["ListedDisk"],
+  node: Schema["ListedNode"],
+  fill: number,
+  filling: boolean,
+): Condition {
+  if (!disk.path) return "replaced";
+  if (disk.placeholder) return "placeholder";
+  if (disk.state === "FAILED") return "failed";
+  if (node.state !== "UP") return "unreachable";
+  if (disk.state === "READ_ONLY") return fill > FULL ? "full" : "readOnly";
+  if (node.draining) return "draining";
+  if (filling) return "rebuilding";
+  return fill > NEARLY_FULL ? "nearlyFull" : "healthy";
+}

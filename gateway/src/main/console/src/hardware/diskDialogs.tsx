@@ -1,0 +1,154 @@
+import { Alert, NativeSelect, Text } from "@mantine/core";
+import { CircleAlert, ShieldCheck } from "lucide-react";
+import { useState } from "react";
+import { admin } from "../api/admin";
+import { Snippet, shell } from "../ui/Command";
+import { Dialog, FormDialog } from "../ui/Dialog";
+import { showDone } from "../ui/notices";
+import { common } from "../ui/texts";
+import { type Disk, diskName, type Node, sum, useInventory } from "./inventory";
+import { t } from "./texts";
+
+interface Closing {
+  onClose: () => void;
+  onDone?: () => void;
+}
+
+const pathOf = (disk: Disk) => ({ params: { path: { disk: disk.diskId } } });
+const settingOf = (single: boolean) => (single ? "directories" : "disks");
+
+function Systemctl({ verb, single }: { verb: string; single: boolean }) {
+  return <Snippet label={t.withSystemd} text={`systemctl ${verb} coffer-${single ? "server" : "dataserver"}`} />;
+}
+
+/** Says whether the store can do without these disks, which do not answer. */
+export function DataEffect({ disks }: { disks: Disk[] }) {
+  if (sum(disks, (disk) => disk.unreadableVolumes) > 0) {
+    return (
+      <Alert color="red" icon={<CircleAlert />} title={t.dataAtStake}>
+        {t.dataAtStakeText}
+      </Alert>
+    );
+  }
+  return (
+    <Alert color="gray" icon={<ShieldCheck />} title={t.dataSafe}>
+      {sum(disks, (disk) => disk.volumes) > 0 ? t.dataRebuilt : t.dataElsewhere}
+    </Alert>
+  );
+}
+
+export function ReplaceDisk({ disk, node, single, ...closing }: Closing & { disk: Disk; node: Node; single: boolean }) {
+  // The steps take a while, during which further disks may fail.
+  const current =
+    useInventory()
+      .data?.nodes.flatMap((each) => each.disks)
+      .find((each) => each.diskId === disk.diskId) ?? disk;
+  const replace = async () => {
+    await admin.POST("/v1/disks/{disk}/replace", pathOf(disk));
+    showDone(t.replacedNotice);
+  };
+  const onlyDisk = !single && node.disks.every((other) => other.diskId === disk.diskId || other.state === "FAILED");
+  return (
+    <FormDialog
+      {...closing}
+      title={t.replaceTitle(diskName(disk))}
+      size="lg"
+      submit={t.declareLost}
+      destructive
+      confirmWith={current.unreadableVolumes > 0 ? disk.path : undefined}
+      command={shell("coffer admin disk replace", disk.diskId)}
+      onSubmit={replace}
+    >
+      {!disk.placeholder && <DataEffect disks={[current]} />}
+      <ol className="hardware-steps">
+        <li>
+          {single ? t.stopServer : t.stopNode(node.label, node.location)}
+          <Systemctl verb="stop" single={single} />
+        </li>
+        <li>
+          {t.mountNew(disk.path)}
+          <Snippet label={t.withSystemd} text={shell("chown coffer:", disk.path)} />
+        </li>
+        {onlyDisk && <li>{t.declareStep}</li>}
+        <li>
+          {t.startAgain}
+          <Systemctl verb="start" single={single} />
+        </li>
+        {!onlyDisk && <li>{t.declareStep}</li>}
+      </ol>
+    </FormDialog>
+  );
+}
+
+export function AdoptDisk({ disk, takers, onClose }: Closing & { disk: Disk; takers: Node[] }) {
+  const [node, setNode] = useState("");
+  return (
+    <FormDialog
+      title={t.adoptTitle(diskName(disk))}
+      submit={t.adopt}
+      disabled={!node}
+      onClose={onClose}
+      command={shell("coffer admin disk adopt", disk.diskId, "--node", node || "NODE")}
+      onSubmit={() => admin.POST("/v1/disks/{disk}/adopt", { ...pathOf(disk), body: { node } })}
+    >
+      <Text size="sm">{t.adoptText}</Text>
+      <NativeSelect
+        label={t.adoptNode}
+        data-autofocus
+        data={["", ...takers.map((taker) => taker.label)]}
+        value={node}
+        onChange={(event) => setNode(event.target.value)}
+      />
+    </FormDialog>
+  );
+}
+
+export function RemoveDisk({ disk, ...closing }: Closing & { disk: Disk }) {
+  return (
+    <FormDialog
+      {...closing}
+      title={t.removeTitle(diskName(disk))}
+      submit={common.remove}
+      destructive
+      command={shell("coffer admin disk remove", disk.diskId)}
+      onSubmit={() => admin.DELETE("/v1/disks/{disk}", pathOf(disk))}
+    >
+      <Text size="sm">{t.removeDiskText}</Text>
+    </FormDialog>
+  );
+}
+
+export function AddDisk({ single, onClose }: Closing & { single: boolean }) {
+  return (
+    <Dialog title={t.addDisk} size="lg" onClose={onClose}>
+      <Text size="sm">{t.addDiskText}</Text>
+      <ol className="hardware-steps">
+        <li>{t.mountEmpty}</li>
+        <li>{single ? t.listDirectory : t.listDisk}</li>
+        <li>
+          {single ? t.restartServer : t.restartNode}
+          <Systemctl verb="restart" single={single} />
+        </li>
+        <li>{t.diskAppears}</li>
+      </ol>
+    </Dialog>
+  );
+}
+
+export function RetireDisk({ disk, single, onClose }: Closing & { disk: Disk; single: boolean }) {
+  return (
+    <Dialog title={t.retireTitle(disk.path)} size="lg" onClose={onClose}>
+      <Alert color="yellow" icon={<CircleAlert />}>
+        {t.retireWarning}
+      </Alert>
+      <ol className="hardware-steps">
+        <li>{t.retireCheck}</li>
+        <li>
+          {t.retireUnlist(settingOf(single))}
+          <Systemctl verb="restart" single={single} />
+        </li>
+        <li>{t.retireFinish}</li>
+      </ol>
+    </Dialog>
+  );
+}

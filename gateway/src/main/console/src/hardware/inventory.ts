@@ -1,0 +1,75 @@
+import { type Schema, useAdmin } from "../api/admin";
+import { type Condition, conditionOfDisk, conditionOfNode } from "./conditions";
+import { t } from "./texts";
+
+/** The options of a query that follows the cluster while its page is open. */
+export const LIVE = { refetchInterval: 3000, retry: false };
+
+export type Disk = Schema["ListedDisk"] & {
+  condition: Condition;
+  /** The used share of its size. */
+  fill: number;
+};
+
+export type Node = Schema["ListedNode"] & {
+  label: string;
+  condition: Condition;
+  disks: Disk[];
+};
+
+export interface Inventory {
+  nodes: Node[];
+  /** Whether this is a single-node deployment, which no node can join or leave. */
+  single: boolean;
+}
+
+export const inNaturalOrder = new Intl.Collator("en", { numeric: true }).compare;
+
+/** A single-node deployment is on the cluster map as one dataserver. */
+export const isSingle = (nodes: { role: string }[]) => nodes.length === 1 && nodes[0]?.role === "dataserver";
+
+function inventoryOf(nodes: Schema["ListedNode"][], disks: Schema["ListedDisk"][], filling: Set<string>): Inventory {
+  const single = isSingle(nodes);
+  const byNode = Map.groupBy(disks, (disk) => disk.nodeId);
+  const complete = (node: Schema["ListedNode"]): Node => ({
+    ...node,
+    label: single ? t.thisServer : node.name || node.nodeId,
+    condition: conditionOfNode(node),
+    disks: (byNode.get(node.nodeId) ?? [])
+      .map((disk) => {
+        const fill = disk.totalBytes && disk.state !== "FAILED" ? 1 - disk.freeBytes / disk.totalBytes : 0;
+        // A single-node deployment keeps its chunks in a subdirectory of the path that the operator mounts.
+        const path = single ? disk.path.replace(/\/disk$/, "") : disk.path;
+        return { ...disk, path, fill, condition: conditionOfDisk(disk, node, fill, filling.has(disk.diskId)) };
+      })
+      .sort((a, b) => Number(!a.path) - Number(!b.path) || inNaturalOrder(a.path, b.path)),
+  });
+  return { single, nodes: nodes.map(complete).sort((a, b) => inNaturalOrder(a.label, b.label)) };
+}
+
+/** All nodes with their disks, as one query. */
+export function useInventory() {
+  const nodes = useAdmin("get", "/v1/nodes", {}, LIVE);
+  const disks = useAdmin("get", "/v1/disks", {}, LIVE);
+  const members = useAdmin("get", "/v1/repair", {}, LIVE).data?.members ?? [];
+  const filling = members.filter(({ state }) => state === "REBUILDING" || state === "CATCHING_UP");
+  return {
+    data:
+      nodes.data &&
+      disks.data &&
+      inventoryOf(nodes.data.items, disks.data.items, new Set(filling.map((member) => member.diskId))),
+    error: nodes.error ?? disks.error,
+    refetch: () => Promise.all([nodes.refetch(), disks.refetch()]),
+  };
+}
+
+export const sum = (disks: Disk[], of: (disk: Disk) => number) => disks.reduce((total, disk) => total + of(disk), 0);
+
+/** The used and the total bytes of the disks that have not failed. */
+export function spaceOf(disks: Disk[]): [used: number, total: number] {
+  const working = disks.filter((disk) => disk.state !== "FAILED");
+  return [sum(working, (disk) => disk.totalBytes - disk.freeBytes), sum(working, (disk) => disk.totalBytes)];
+}
+
+/** A disk loses its path when it is declared lost. */
+export const diskName = (disk: Disk) => disk.path || t.formerDisk(disk.diskId.slice(0, 8));

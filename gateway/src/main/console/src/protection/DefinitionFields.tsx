@@ -1,0 +1,79 @@
+import { NativeSelect, SegmentedControl, SimpleGrid, Stack, TextInput } from "@mantine/core";
+import { type Definition, parseScheme, type Scheme, schemeName } from "./definition";
+import { t } from "./texts";
+
+const range = (first: number, last: number) => Array.from({ length: last - first + 1 }, (_, n) => String(first + n));
+
+const COPIES = range(1, 5);
+const DATA_CHUNKS = range(2, 20);
+const PARITY_CHUNKS = range(1, 6);
+
+export function DefinitionFields({ value, onChange }: { value: Definition; onChange: (value: Definition) => void }) {
+  const scheme = parseScheme(value.large);
+  const change = (changes: Partial<Definition>) => onChange({ ...value, ...changes });
+  const changeScheme = (changes: Partial<Scheme>) => change({ large: schemeName({ ...scheme, ...changes }) });
+  const automatic = { value: "", label: t.automatic };
+  return (
+    <Stack gap="sm">
+      <SegmentedControl
+        aria-label={t.scheme}
+        data={[
+          { value: "copies", label: t.copies },
+          { value: "code", label: t.erasureCode },
+        ]}
+        value={scheme.coded ? "code" : "copies"}
+        onChange={(kind) => change({ large: kind === "code" ? "ec-4+2" : "replica-3" })}
+      />
+      <SimpleGrid cols={2} spacing="sm">
+        {scheme.coded ? (
+          <>
+            <NativeSelect
+              label={t.dataChunks}
+              data={DATA_CHUNKS}
+              value={scheme.data}
+              onChange={({ target }) => changeScheme({ data: Number(target.value) })}
+            />
+            <NativeSelect
+              label={t.parityChunks}
+              data={PARITY_CHUNKS}
+              value={scheme.redundant}
+              onChange={({ target }) => changeScheme({ redundant: Number(target.value) })}
+            />
+          </>
+        ) : (
+          <NativeSelect
+            label={t.numberOfCopies}
+            style={{ gridColumn: "span 2" }}
+            data={COPIES}
+            value={scheme.redundant + 1}
+            onChange={({ target }) => changeScheme({ redundant: Number(target.value) - 1 })}
+          />
+        )}
+        <NativeSelect
+          label={t.across}
+          data={[automatic, ...Object.entries(t.domains).map(([domain, label]) => ({ value: domain, label }))]}
+          value={value.across}
+          onChange={({ target }) => change({ across: target.value })}
+        />
+        <TextInput
+          label={t.sites}
+          placeholder={t.allSites}
+          value={value.sites}
+          onChange={({ target }) => change({ sites: target.value })}
+        />
+        <NativeSelect
+          label={t.smallObjects}
+          data={[automatic, ...new Set([...COPIES.map((n) => `replica-${n}`), value.small].filter(Boolean))]}
+          value={value.small}
+          onChange={({ target }) => change({ small: target.value })}
+        />
+        <TextInput
+          label={t.smallBelow}
+          placeholder={t.smallBelowExample}
+          value={value.smallBelow}
+          onChange={({ target }) => change({ smallBelow: target.value })}
+        />
+      </SimpleGrid>
+    </Stack>
+  );
+}

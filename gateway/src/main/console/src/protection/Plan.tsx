@@ -1,0 +1,123 @@
+import { Alert, Box, SimpleGrid, Stack, Table, Text } from "@mantine/core";
+import { useDebouncedValue } from "@mantine/hooks";
+import { keepPreviousData } from "@tanstack/react-query";
+import { TriangleAlert } from "lucide-react";
+import { type Schema, useAdmin } from "../api/admin";
+import { locale } from "../language/catalogue";
+import { bytes, count, duration, sentence } from "../language/format";
+import { Loaded } from "../ui/Loaded";
+import { Facts } from "../ui/values";
+import { type Definition, overhead, parseScheme } from "./definition";
+import { t } from "./texts";
+
+const factor = new Intl.NumberFormat(locale, { maximumFractionDigits: 2 });
+
+export const overheadOf = (scheme: string) => `${factor.format(overhead(parseScheme(scheme)))}×`;
+
+export function domainName(domain: string): string {
+  const names: Record<string, string> = t.domains;
+  return names[domain] ?? domain;
+}
+
+/** Shows how a definition would do in this cluster. A brief plan has only the main figures. */
+export function Plan({ definition, brief }: { definition: Definition; brief?: boolean }) {
+  const [settled] = useDebouncedValue(JSON.stringify(definition), 250);
+  const body: Definition = JSON.parse(settled);
+  const query = useAdmin("post", "/v1/protection/plan", { body }, { placeholderData: keepPreviousData });
+  return (
+    <Stack miw={0}>
+      <Loaded query={query} height={brief ? 60 : 280}>
+        {(plan) =>
+          plan.satisfied ? (
+            <>
+              <Figures plan={plan} />
+              {!brief && <Details plan={plan} />}
+            </>
+          ) : (
+            <Alert color="yellow" icon={<TriangleAlert />} title={t.doesNotFit(plan.large)} className="wraps">
+              {plan.lacks.map((lack) => (
+                <Text key={lack} size="sm">
+                  {sentence(lack)}
+                </Text>
+              ))}
+            </Alert>
+          )
+        }
+      </Loaded>
+    </Stack>
+  );
+}
+
+function Figures({ plan }: { plan: Schema["Plan"] }) {
+  const figures = [
+    [t.usable, bytes(plan.usableBytes ?? 0), t.ofRaw(bytes(plan.diskBytes ?? 0))],
+    [t.free, bytes(plan.freeBytes ?? 0), t.forLargeObjects],
+    [t.overhead, overheadOf(plan.large), t.overheadHint],
+  ];
+  return (
+    <SimpleGrid cols={3} spacing="sm">
+      {figures.map(([label, value, hint]) => (
+        <Box key={label} className="wraps">
+          <Text size="xs" c="dimmed">
+            {label}
+          </Text>
+          <Text size="xl" fw={600}>
+            {value}
+          </Text>
+          <Text size="xs" c="dimmed">
+            {hint}
+          </Text>
+        </Box>
+      ))}
+    </SimpleGrid>
+  );
+}
+
+function Details({ plan }: { plan: Schema["Plan"] }) {
+  return (
+    <>
+      <Table captionSide="top" horizontalSpacing={4}>
+        <Table.Caption ta="left" mb={0} px={4}>
+          {t.survives}
+        </Table.Caption>
+        <Table.Thead>
+          <Table.Tr>
+            <Table.Th>{t.failureOf}</Table.Th>
+            {[t.readable, t.writable, t.selfHealing].map((title) => (
+              <Table.Th key={title} ta="right">
+                {title}
+              </Table.Th>
+            ))}
+          </Table.Tr>
+        </Table.Thead>
+        <Table.Tbody>
+          {plan.losses?.map((loss) => (
+            <Table.Tr key={loss.domain}>
+              <Table.Td>{t.present(domainName(loss.domain), loss.present)}</Table.Td>
+              <Table.Td ta="right" title={t.limitedBy(loss.weakest)}>
+                {count(loss.reads)}
+              </Table.Td>
+              <Table.Td ta="right">{count(loss.writesAsCopies)}</Table.Td>
+              <Table.Td ta="right">{count(loss.rebuilds)}</Table.Td>
+            </Table.Tr>
+          ))}
+        </Table.Tbody>
+      </Table>
+      <Facts
+        facts={[
+          [t.placement, sentence(plan.rule ?? "")],
+          plan.small !== plan.large && [t.smallObjects, t.below(plan.small, plan.smallBelow)],
+          [t.rebuildTime, duration(plan.rebuildSeconds ?? 0)],
+          [t.durability, t.nines(plan.nines ?? 0, plan.leastDurable ?? "")],
+        ]}
+      />
+      <Stack gap={4}>
+        {plan.notes?.map((note) => (
+          <Text key={note} size="xs" c="dimmed">
+            {sentence(note)}
+          </Text>
+        ))}
+      </Stack>
+    </>
+  );
+}

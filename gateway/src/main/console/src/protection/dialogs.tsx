@@ -1,0 +1,88 @@
+import { NativeSelect, Text, TextInput } from "@mantine/core";
+import { useState } from "react";
+import { admin } from "../api/admin";
+import { shell } from "../ui/Command";
+import { FormDialog } from "../ui/Dialog";
+import { common } from "../ui/texts";
+import { DefinitionFields } from "./DefinitionFields";
+import { type Definition, optionsOf } from "./definition";
+import { Plan } from "./Plan";
+import { t } from "./texts";
+
+export function CreatePolicy({ planned, onClose }: { planned: Definition; onClose: () => void }) {
+  const [name, setName] = useState("");
+  const [definition, setDefinition] = useState(planned);
+  return (
+    <FormDialog
+      title={t.createPolicy}
+      size="lg"
+      submit={common.create}
+      onClose={onClose}
+      command={shell("coffer admin protection create", name || "NAME", optionsOf(definition))}
+      onSubmit={() => admin.POST("/v1/protection/policies", { body: { name, ...definition } })}
+    >
+      <TextInput
+        label={common.name}
+        description={t.nameHint}
+        required
+        data-autofocus
+        value={name}
+        onChange={(event) => setName(event.target.value)}
+      />
+      <DefinitionFields value={definition} onChange={setDefinition} />
+      <Plan definition={definition} brief />
+    </FormDialog>
+  );
+}
+
+export function DeletePolicy({ policy, onClose }: { policy: string; onClose: () => void }) {
+  return (
+    <FormDialog
+      title={t.deleteTitle(policy)}
+      submit={common.delete}
+      destructive
+      onClose={onClose}
+      command={shell("coffer admin protection delete", policy)}
+      onSubmit={() => admin.DELETE("/v1/protection/policies/{policy}", { params: { path: { policy } } })}
+    >
+      <Text size="sm">{t.deleteText}</Text>
+    </FormDialog>
+  );
+}
+
+export function SetDefault({
+  policies,
+  initial,
+  onClose,
+}: {
+  policies: string[];
+  initial: string;
+  onClose: () => void;
+}) {
+  const [policy, setPolicy] = useState(initial);
+  const [account, setAccount] = useState("");
+  return (
+    <FormDialog
+      title={t.setDefault}
+      submit={common.save}
+      onClose={onClose}
+      command={shell("coffer admin protection default", policy, account && ["--account", account])}
+      onSubmit={() => admin.PUT("/v1/protection/default", { body: { policy, account: account || undefined } })}
+    >
+      <Text size="sm">{t.defaultsText}</Text>
+      <NativeSelect
+        label={t.policy}
+        data-autofocus
+        data={policies}
+        value={policy}
+        onChange={(event) => setPolicy(event.target.value)}
+      />
+      <TextInput
+        label={t.account}
+        description={t.accountHint}
+        value={account}
+        onChange={(event) => setAccount(event.target.value)}
+      />
+    </FormDialog>
+  );
+}

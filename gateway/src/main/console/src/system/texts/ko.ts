@@ -1,0 +1,92 @@
+import { count } from "../../language/format";
+import type { en } from "./en";
+
+export const ko: typeof en = {
+  system: "시스템",
+  upgrade: "업그레이드",
+  jobs: "작업",
+  certificates: "인증서",
+  branding: "브랜딩",
+  state: "상태",
+
+  version: "버전",
+  release: "이 서버의 릴리스",
+  clusterVersion: "클러스터 버전",
+  newestVersion: "알려진 최신 버전",
+  finished: "대기 중인 업그레이드 없음",
+  finishedText: "클러스터 버전은 쓸 수 있는 형식을 정합니다. 현재 노드가 아는 최신 버전입니다.",
+  unfinished: "업그레이드가 완료되지 않음",
+  unfinishedText: "완료하기 전에는 이전 릴리스로 되돌릴 수 있으며 새 버전이 필요한 기능은 꺼져 있습니다.",
+  finishUpgrade: "업그레이드 완료",
+  finishText: (from, to) =>
+    `클러스터 버전을 ${from}에서 ${to}(으)로 올립니다. 데이터는 모두 유지되지만 이후에는 되돌릴 수 없으며 이전 릴리스는 시작되지 않습니다.`,
+  ignoreAway: "중단된 데이터 서버 없이 진행",
+  ignoreAwayHint: "디스크는 유지되며 다시 참여하려면 새 릴리스가 필요합니다.",
+  beforeUpgrade: "다음 업그레이드 전 점검",
+  checkAgain: "다시 점검",
+  ready: "업그레이드 준비됨",
+  notReady: "업그레이드 준비 안 됨",
+  checkText:
+    "변경 사항을 아는 새 릴리스의 점검도 실행하세요. 그런 다음 프로세스를 하나씩 새 릴리스로 다시 시작하고, 그 사이마다 중복성이 완전해질 때까지 기다리세요.",
+  nodes: "노드",
+  noNodes: "노드가 없습니다",
+  node: "노드",
+  role: "역할",
+  up: "실행 중",
+  down: "중단됨",
+  knownVersions: "지원 버전",
+
+  job: "작업",
+  noJobs: "작업이 없습니다",
+  progress: "진행률",
+  lastRun: "마지막 실행",
+  lastError: "마지막 오류",
+  lastErrorTime: "오류 시각",
+  owners: "실행 노드",
+  processes: "프로세스별 상태",
+  failing: "실패 중",
+  paused: "일시 중지",
+  running: "실행 중",
+  idle: "대기",
+  standby: "예비",
+  unknown: "알 수 없음",
+  inactive: "비활성",
+  pause: "일시 중지",
+  resume: "재개",
+  pauseJob: (job) => `${job} 일시 중지`,
+  resumeJob: (job) => `${job} 재개`,
+  pausedNotice: (job) => `${job} 작업은 재개할 때까지 재시작 후에도 일시 중지됩니다.`,
+  resumed: (job) => `${job} 작업을 재개했습니다.`,
+  notPausable: "데이터, 가용성 또는 접근 제어가 이 작업에 의존하므로 일시 중지할 수 없습니다.",
+
+  certificatesText:
+    "노드는 자신의 인증서를 스스로 갱신합니다. 엔드포인트와 사용자 도메인의 인증서는 직접 갱신해야 합니다.",
+  noCertificates: "인증서가 없습니다",
+  noCertificatesText: "TLS를 켜거나 사용자 도메인에 인증서를 넣으면 여기에 표시됩니다.",
+  purpose: "용도",
+  expires: "만료",
+  purposes: {
+    TLS: "엔드포인트",
+    DOMAIN: "사용자 도메인",
+    NODE: "노드",
+    AUTHORITY: "클러스터 인증 기관",
+  },
+  validity: {
+    VALID: "유효",
+    EXPIRING: "곧 만료",
+    EXPIRED: "만료됨",
+  },
+
+  heldOrphans: "보류된 고아 청크",
+  heldOrphansText:
+    "이 청크를 가리키는 메타데이터가 없습니다. 메타데이터가 손실되면 유효한 데이터도 똑같이 보이므로 결정할 때까지 보관합니다.",
+  orphansOn: (chunks, size, disk) => `${disk}의 청크 ${count(chunks)}개 (${size})`,
+  manyOrphans: "비정상적으로 많습니다. 중단된 업로드가 원인이고 메타데이터 손실이 없을 때만 삭제하세요.",
+  restoredOrphans:
+    "복원한 백업 이후에 기록되었습니다. 더 새로운 백업이 있으면 복원하세요. 없으면 해당 객체는 손실된 것입니다.",
+  olderOrphans: "메타데이터보다 오래되었으며 삭제되지 않습니다. 서버를 중지하고 원래 메타데이터를 되돌려 놓으세요.",
+  beingDeleted: "삭제 중",
+  deleteOrphans: "고아 청크 삭제",
+  deleteOrphansText: (size) =>
+    `디스크에서 ${size}을(를) 영구히 삭제합니다. 목록에 있는 객체는 남지만 메타데이터를 잃은 객체는 더 이상 복구할 수 없습니다.`,
+};
