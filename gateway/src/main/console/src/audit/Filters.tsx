@@ -49,15 +49,16 @@ export function Filters({ withStrangers }: { withStrangers: boolean }) {
           options={withStrangers ? t.seriesNames : ofKnownSenders}
         />
         <Choice name="outcome" label={t.outcome} any={t.allOutcomes} options={t.outcomes} />
-        <Button
-          variant="default"
-          leftSection={<ListFilter />}
-          aria-expanded={opened}
-          disabled={needed}
-          onClick={() => setOpened(!opened)}
-        >
-          {t.moreFilters}
-        </Button>
+        {!needed && (
+          <Button
+            variant="default"
+            leftSection={<ListFilter />}
+            aria-expanded={opened}
+            onClick={() => setOpened(!opened)}
+          >
+            {t.moreFilters}
+          </Button>
+        )}
         {Object.keys(filters).length > 0 && (
           <Button variant="default" onClick={() => setParameters({})}>
             {t.clearFilters}
@@ -65,7 +66,7 @@ export function Filters({ withStrangers }: { withStrangers: boolean }) {
         )}
       </Group>
       {opened && (
-        <SimpleGrid cols={{ base: 1, xs: 2, md: 4 }} spacing="xs" verticalSpacing="xs">
+        <SimpleGrid cols={{ base: 2, md: 4 }} spacing="xs" verticalSpacing="xs">
           {Object.entries(FIELDS).map(([name, label]) => (
             <FilterInput key={name} name={name} label={label} />
           ))}

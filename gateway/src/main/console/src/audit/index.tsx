@@ -1,4 +1,5 @@
 import { Anchor, Button, Group, Text } from "@mantine/core";
+import { useMediaQuery } from "@mantine/hooks";
 import { RefreshCw, ScrollText, SearchX } from "lucide-react";
 import { useState } from "react";
 import { admin, answer, type Schema } from "../api/admin";
@@ -60,6 +61,7 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
     const id = (index: number) => `${after?.slice(0, 20)} ${index}`;
     return { next: page.next, items: page.items.map((record, index) => ({ ...record, id: id(index) })) };
   });
+  const wide = useMediaQuery("(min-width: 62em)");
   const filtered = Object.keys(filters).length > 0;
   return (
     <>
@@ -88,6 +90,7 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
           },
           {
             title: t.operation,
+            width: wide ? 200 : undefined,
             cell: (record) => (
               <Anchor
                 component="button"
@@ -101,6 +104,7 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
           },
           {
             title: t.sender,
+            width: 160,
             wideOnly: true,
             cell: (record) => (record.api === "audit" && !record.principal ? "–" : <Name>{senderOf(record)}</Name>),
           },

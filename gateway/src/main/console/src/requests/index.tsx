@@ -110,7 +110,12 @@ function columns(kind: Kind, show: (request: Request) => void): Column<Request>[
       ),
     },
     { title: audit.sender, width: 140, wideOnly: true, cell: (request) => <Name>{senderOf(request)}</Name> },
-    { title: audit.target, wideOnly: refused, cell: (request) => <Name>{request.target}</Name> },
+    {
+      title: audit.target,
+      width: refused ? 200 : undefined,
+      wideOnly: refused,
+      cell: (request) => <Name>{request.target}</Name>,
+    },
     { title: t.status, width: 96, wideOnly: kind !== "recent", cell: (request) => <Status request={request} /> },
     ...(refused ? [{ title: audit.reason, cell: ({ why }: Request) => <span title={why}>{why}</span> }] : measures),
   ];

@@ -1,6 +1,6 @@
 export const en = {
   title: "Audit log",
-  description: "Changes, sign-ins, refusals and deletions in the console, from all nodes.",
+  description: "Changes, sign-ins, refusals and console deletions from all nodes.",
   descriptionOfTenant: "Changes, sign-ins, refusals and console deletions by the accounts of your tenant.",
   refresh: "Refresh",
   search: "Search",
