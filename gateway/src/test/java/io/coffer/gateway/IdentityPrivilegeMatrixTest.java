@@ -10,6 +10,7 @@ import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.Group;
 import io.coffer.common.metadata.identity.ManagedPolicy;
 import io.coffer.common.metadata.identity.Permissions;
+import io.coffer.common.metadata.identity.Role;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.auth.RequestSigner;
@@ -47,7 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class IdentityPrivilegeMatrixTest {
     /**
      * IAM's action and resource, followed by the calls that need them. A body that begins with an exclamation mark is sealed. The user ann has
-     * the keys ann and ann-key, is in the group team, and has the policy held, as team has.
+     * the keys ann and ann-key, is in the group team, and has the policy held, as team and the role robot have. All three have the inline policy own, and held is also the boundary of robot.
      */
     private static final String TABLE = """
             CreateUser user/new
@@ -147,6 +148,48 @@ final class IdentityPrivilegeMatrixTest {
               admin DELETE accounts/-/groups/team/policies/held
               minio POST idp/builtin/policy/detach !{'group':'team','policies':['held']}
               minio PUT set-user-or-group-policy?isGroup=true&userOrGroup=team&policyName=
+            GetUserPolicy user/p/ann
+              iam UserName=ann PolicyName=own
+              admin GET accounts/-/users/ann/inline-policies/own
+            PutUserPolicy user/p/ann
+              iam UserName=ann PolicyName=new PolicyDocument=$DOC
+              admin PUT accounts/-/users/ann/inline-policies/new {'document':$DOC}
+            DeleteUserPolicy user/p/ann
+              iam UserName=ann PolicyName=own
+              admin DELETE accounts/-/users/ann/inline-policies/own
+            PutUserPermissionsBoundary user/p/ann
+              iam UserName=ann PermissionsBoundary=$ARNpolicy/p/free
+              admin PUT accounts/-/users/ann/boundary/free
+            DeleteUserPermissionsBoundary user/p/ann
+              iam UserName=ann
+              admin DELETE accounts/-/users/ann/boundary
+            GetGroupPolicy group/p/team
+              iam GroupName=team PolicyName=own
+              admin GET accounts/-/groups/team/inline-policies/own
+            PutGroupPolicy group/p/team
+              iam GroupName=team PolicyName=new PolicyDocument=$DOC
+              admin PUT accounts/-/groups/team/inline-policies/new {'document':$DOC}
+            DeleteGroupPolicy group/p/team
+              iam GroupName=team PolicyName=own
+              admin DELETE accounts/-/groups/team/inline-policies/own
+            GetRolePolicy role/p/robot
+              iam RoleName=robot PolicyName=own
+              admin GET accounts/-/roles/robot/inline-policies/own
+            PutRolePolicy role/p/robot
+              iam RoleName=robot PolicyName=new PolicyDocument=$DOC
+              admin PUT accounts/-/roles/robot/inline-policies/new {'document':$DOC}
+            DeleteRolePolicy role/p/robot
+              iam RoleName=robot PolicyName=own
+              admin DELETE accounts/-/roles/robot/inline-policies/own
+            PutRolePermissionsBoundary role/p/robot
+              iam RoleName=robot PermissionsBoundary=$ARNpolicy/p/free
+              admin PUT accounts/-/roles/robot/boundary/free
+            DeleteRolePermissionsBoundary role/p/robot
+              iam RoleName=robot
+              admin DELETE accounts/-/roles/robot/boundary
+            UpdateAssumeRolePolicy role/p/robot
+              iam RoleName=robot PolicyDocument=$TRUST
+              admin PUT accounts/-/roles/robot/trust-policy {'trustPolicy':$TRUST}
             CreateAccessKey user/p/ann
               iam UserName=ann
               admin POST keys {'account':'-','user':'ann'}
@@ -178,6 +221,7 @@ final class IdentityPrivilegeMatrixTest {
             """;
 
     private static final String ALL = "{'Effect':'Allow','Action':'*','Resource':'*'}";
+    private static final String TRUST = "{'Effect':'Allow','Action':'sts:AssumeRole','Principal':{'AWS':'*'}}";
     private static final String SECRET = "secret-of-all-keys";
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final BodyKey BODY_KEY = BodyKey.create(BodyKey.Algorithm.PBKDF2_AES, SECRET, RANDOM);
@@ -207,9 +251,12 @@ final class IdentityPrivilegeMatrixTest {
 
     @BeforeEach
     void populate() throws RequestException {
-        Permissions held = Permissions.NONE.withAttached(List.of(
-                create(new ManagedPolicy(info(EntityKind.POLICY, "held"), document(ALL)))
-                        .id()));
+        Permissions held = Permissions.NONE
+                .withAttached(List.of(create(new ManagedPolicy(info(EntityKind.POLICY, "held"), document(ALL)))
+                        .id()))
+                .withInline("own", document(ALL));
+        create(new Role(info(EntityKind.ROLE, "robot"), document(TRUST.replace("Allow", "Deny")))
+                .withPermissions(held.withBoundary(held.attached().getFirst())));
         create(new ManagedPolicy(info(EntityKind.POLICY, "free"), document(ALL)));
         Group team = create(new Group(info(EntityKind.GROUP, "team")).withPermissions(held));
         create(new Group(info(EntityKind.GROUP, "empty")));
@@ -230,7 +277,7 @@ final class IdentityPrivilegeMatrixTest {
         refused.put("denied", denial);
         refused.put("not-action", "{'Effect':'Allow','NotAction':'%s','Resource':'*'}".formatted(action));
         refused.put("not-resource", "{'Effect':'Allow','Action':'*','NotResource':'%s'}".formatted(resource));
-        if (one.resource.matches("(user|policy)/p/.*")) {
+        if (one.resource.matches("(user|role|policy)/p/.*")) {
             refused.put("by-tag", ALL + "," + deny(action, "*", "'StringEquals':{'aws:ResourceTag/guard':'on'}"));
         }
         String elsewhere = ALL + "," + deny(action, resource + "other", "");
@@ -239,6 +286,15 @@ final class IdentityPrivilegeMatrixTest {
             String named = "'ArnEquals':{'iam:PolicyARN':'%s'}";
             refused.put("by-policy", ALL + "," + deny(action, "*", named.formatted(policy)));
             elsewhere += "," + deny(action, "*", named.formatted(policy + "other"));
+        }
+        if (one.action.endsWith("Boundary")) {
+            String named = "'ArnEquals':{'iam:PermissionsBoundary':'" + arn + "policy/p/%s'}";
+            if (one.action.startsWith("Put")) {
+                refused.put("by-new-boundary", ALL + "," + deny(action, "*", named.formatted("free")));
+                elsewhere += "," + deny(action, "*", named.formatted("held"));
+            } else if (one.action.contains("Role")) {
+                refused.put("by-old-boundary", ALL + "," + deny(action, "*", named.formatted("held")));
+            }
         }
         List<User> callers = new ArrayList<>();
         for (Map.Entry<String, String> caller : refused.entrySet()) {
@@ -355,7 +411,7 @@ final class IdentityPrivilegeMatrixTest {
 
     private List<Object> state() throws RequestException {
         List<Object> state = new ArrayList<>();
-        for (Class<? extends Entity> type : List.of(User.class, Group.class, ManagedPolicy.class)) {
+        for (Class<? extends Entity> type : List.of(User.class, Group.class, Role.class, ManagedPolicy.class)) {
             state.add(identities.entities().list(type, account, "", 100));
         }
         identities.keys().list(account, null, "", 100).items().forEach(listed -> state.add(listed.key()));
@@ -369,6 +425,7 @@ final class IdentityPrivilegeMatrixTest {
     private FakeExchange send(Case one, User caller) throws RequestException {
         String[] words = one.call
                 .replace("$DOC", document(ALL.replace("'*',", "'s3:*',")))
+                .replace("$TRUST", document(TRUST))
                 .replace("$ARN", arn)
                 .replace("$ACCOUNT", account.value())
                 .replace('\'', '"')

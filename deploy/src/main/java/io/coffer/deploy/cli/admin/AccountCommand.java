@@ -2,6 +2,7 @@ package io.coffer.deploy.cli.admin;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -15,6 +16,9 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "COMMAND")
 final class AccountCommand extends Noun {
     private static final String OWNERSHIP = "ownership";
+    private static final String BLOCK = "public-access-block";
+    private static final List<String> BLOCK_FLAGS =
+            List.of("blockPublicAcls", "ignorePublicAcls", "blockPublicPolicy", "restrictPublicBuckets");
 
     @Command(name = "create", description = "Create an account.", mixinStandardHelpOptions = true)
     int create(
@@ -96,6 +100,42 @@ final class AccountCommand extends Noun {
         return remove
                 ? tell("DELETE", "accounts", account, "password")
                 : send("PUT", Map.of("password", new PasswordPrompt().readNew()), "accounts", account, "password");
+    }
+
+    @Command(
+            name = "block",
+            description = "Set and print the public-access block of an account.",
+            mixinStandardHelpOptions = true)
+    int block(
+            @Parameters(index = "0", paramLabel = "ID", description = "The account's id or name.") String account,
+            @Parameters(
+                            index = "1..*",
+                            paramLabel = "FLAG",
+                            arity = "0..*",
+                            description =
+                                    "all, none, or any of blockPublicAcls, ignorePublicAcls, blockPublicPolicy and restrictPublicBuckets. Omitted flags are cleared.")
+                    @Nullable
+                    List<String> flags)
+            throws AdminFailure {
+        List<String> wanted = List.of("all").equals(flags) ? BLOCK_FLAGS : flags;
+        boolean none = List.of("none").equals(flags);
+        if (wanted != null && !none && !BLOCK_FLAGS.containsAll(wanted)) {
+            throw misuse("Give all, none, or any of " + String.join(", ", BLOCK_FLAGS));
+        }
+        try (AdminClient client = admin.client()) {
+            if (none) {
+                client.tell("DELETE", "accounts", account, BLOCK);
+            } else if (wanted != null) {
+                client.send(
+                        "PUT",
+                        BLOCK_FLAGS.stream().collect(Collectors.toMap(flag -> flag, wanted::contains)),
+                        "accounts",
+                        account,
+                        BLOCK);
+            }
+            admin.print(client.get("accounts", account, BLOCK));
+        }
+        return 0;
     }
 
     @Command(

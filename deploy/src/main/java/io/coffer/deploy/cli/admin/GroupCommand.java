@@ -25,8 +25,9 @@ final class GroupCommand extends Noun {
     }
 
     @Command(name = "list", description = "List groups.", mixinStandardHelpOptions = true)
-    int list(@Mixin AccountOption account) throws AdminFailure {
-        return listPages(Map.of(), List.of("name", "enabled", "description", "created"), account.path("groups"));
+    int list(@Mixin AccountOption account, @Mixin PrefixOption prefix) throws AdminFailure {
+        return listPages(
+                prefix.and(Map.of()), List.of("name", "enabled", "description", "created"), account.path("groups"));
     }
 
     @Command(name = "show", description = "Show a group and its policies.", mixinStandardHelpOptions = true)

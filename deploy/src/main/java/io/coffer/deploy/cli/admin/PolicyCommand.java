@@ -9,6 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code coffer admin policy}. */
 @Command(
@@ -17,6 +18,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class PolicyCommand extends Noun {
+    private static final String INLINE = "inline-policies";
+
     /** Whom a policy is attached to. */
     static final class Holder {
         @Option(names = "--user", paramLabel = "NAME", required = true)
@@ -28,14 +31,49 @@ final class PolicyCommand extends Noun {
         @Option(names = "--role", paramLabel = "NAME", required = true)
         private @Nullable String role;
 
-        String[] path(AccountOption account, String policy) {
+        String[] path(AccountOption account, String list, String policy) {
             if (user != null) {
-                return account.path("users", user, "policies", policy);
+                return account.path("users", user, list, policy);
             }
             return group != null
-                    ? account.path("groups", group, "policies", policy)
-                    : account.path("roles", Objects.requireNonNull(role), "policies", policy);
+                    ? account.path("groups", group, list, policy)
+                    : account.path("roles", Objects.requireNonNull(role), list, policy);
         }
+    }
+
+    /** The user or role that a permissions boundary limits. */
+    static final class Bounded {
+        @Option(names = "--user", paramLabel = "NAME", required = true)
+        private @Nullable String user;
+
+        @Option(names = "--role", paramLabel = "NAME", required = true)
+        private @Nullable String role;
+
+        String list() {
+            return user != null ? "users" : "roles";
+        }
+
+        String name() {
+            return user != null ? user : Objects.requireNonNull(role);
+        }
+    }
+
+    @Command(
+            name = "check",
+            description = "Check a document without storing it. A fault is an error.",
+            mixinStandardHelpOptions = true)
+    int check(
+            @Parameters(paramLabel = "FILE", description = "The document; - for standard input.") String file,
+            @Option(names = "--trust", description = "Check it as a role's trust policy.") boolean trust)
+            throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            JsonNode result = Objects.requireNonNull(client.send(
+                    "POST", Map.of("document", PolicyFile.read(file), "trust", trust), "policies", "check"));
+            if (!result.path("valid").asBoolean()) {
+                throw new AdminFailure(result.path("fault").asString());
+            }
+        }
+        return 0;
     }
 
     @Command(name = "create", description = "Create a policy.", mixinStandardHelpOptions = true)
@@ -64,9 +102,11 @@ final class PolicyCommand extends Noun {
     @Command(name = "list", description = "List policies.", mixinStandardHelpOptions = true)
     int list(
             @Mixin AccountOption account,
+            @Mixin PrefixOption prefix,
             @Option(names = "--built-in", description = "List the built-in policies.") boolean builtIn)
             throws AdminFailure {
-        return listPages(flag("builtIn", builtIn), List.of("name", "arn", "description"), account.path("policies"));
+        return listPages(
+                prefix.and(flag("builtIn", builtIn)), List.of("name", "arn", "description"), account.path("policies"));
     }
 
     @Command(name = "show", description = "Show a policy with its document.", mixinStandardHelpOptions = true)
@@ -83,7 +123,7 @@ final class PolicyCommand extends Noun {
             @ArgGroup(multiplicity = "1") Holder holder,
             @Mixin AccountOption account)
             throws AdminFailure {
-        return tell("PUT", holder.path(account, name));
+        return tell("PUT", holder.path(account, "policies", name));
     }
 
     @Command(
@@ -95,7 +135,61 @@ final class PolicyCommand extends Noun {
             @ArgGroup(multiplicity = "1") Holder holder,
             @Mixin AccountOption account)
             throws AdminFailure {
-        return tell("DELETE", holder.path(account, name));
+        return tell("DELETE", holder.path(account, "policies", name));
+    }
+
+    @Command(
+            name = "put-inline",
+            description = "Create or replace an inline policy of a user, group or role.",
+            mixinStandardHelpOptions = true)
+    int putInline(
+            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "FILE", description = "The document; - for standard input.") String file,
+            @ArgGroup(multiplicity = "1") Holder holder,
+            @Mixin AccountOption account)
+            throws AdminFailure {
+        return send("PUT", Map.of("document", PolicyFile.read(file)), holder.path(account, INLINE, name));
+    }
+
+    @Command(
+            name = "show-inline",
+            description = "Show an inline policy with its document.",
+            mixinStandardHelpOptions = true)
+    int showInline(
+            @Parameters(paramLabel = "NAME") String name,
+            @ArgGroup(multiplicity = "1") Holder holder,
+            @Mixin AccountOption account)
+            throws AdminFailure {
+        return get(holder.path(account, INLINE, name));
+    }
+
+    @Command(name = "delete-inline", description = "Delete an inline policy.", mixinStandardHelpOptions = true)
+    int deleteInline(
+            @Parameters(paramLabel = "NAME") String name,
+            @ArgGroup(multiplicity = "1") Holder holder,
+            @Mixin AccountOption account)
+            throws AdminFailure {
+        return tell("DELETE", holder.path(account, INLINE, name));
+    }
+
+    @Command(
+            name = "set-boundary",
+            description = "Make a policy the permissions boundary of a user or role.",
+            mixinStandardHelpOptions = true)
+    int setBoundary(
+            @Parameters(paramLabel = "NAME") String name,
+            @ArgGroup(multiplicity = "1") Bounded holder,
+            @Mixin AccountOption account)
+            throws AdminFailure {
+        return tell("PUT", account.path(holder.list(), holder.name(), "boundary", name));
+    }
+
+    @Command(
+            name = "remove-boundary",
+            description = "Remove the permissions boundary of a user or role.",
+            mixinStandardHelpOptions = true)
+    int removeBoundary(@ArgGroup(multiplicity = "1") Bounded holder, @Mixin AccountOption account) throws AdminFailure {
+        return tell("DELETE", account.path(holder.list(), holder.name(), "boundary"));
     }
 
     @Command(name = "delete", description = "Delete a policy that is not attached.", mixinStandardHelpOptions = true)

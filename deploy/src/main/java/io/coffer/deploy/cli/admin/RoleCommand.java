@@ -28,10 +28,21 @@ final class RoleCommand extends Noun {
                 account.path("roles"));
     }
 
+    @Command(name = "trust", description = "Replace the trust policy of a role.", mixinStandardHelpOptions = true)
+    int trust(
+            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "FILE", description = "The document; - for standard input.") String file,
+            @Mixin AccountOption account)
+            throws AdminFailure {
+        return send("PUT", Map.of("trustPolicy", PolicyFile.read(file)), account.path("roles", name, "trust-policy"));
+    }
+
     @Command(name = "list", description = "List roles.", mixinStandardHelpOptions = true)
-    int list(@Mixin AccountOption account) throws AdminFailure {
+    int list(@Mixin AccountOption account, @Mixin PrefixOption prefix) throws AdminFailure {
         return listPages(
-                Map.of(), List.of("name", "maxSessionSeconds", "description", "created"), account.path("roles"));
+                prefix.and(Map.of()),
+                List.of("name", "maxSessionSeconds", "description", "created"),
+                account.path("roles"));
     }
 
     @Command(name = "show", description = "Show a role and its policies.", mixinStandardHelpOptions = true)

@@ -27,12 +27,29 @@ final class UserCommand extends Noun {
     @Command(name = "list", description = "List users.", mixinStandardHelpOptions = true)
     int list(
             @Mixin AccountOption account,
+            @Mixin PrefixOption prefix,
             @Option(names = "--operators", description = "Only users with an operator role.") boolean operators)
             throws AdminFailure {
         return listPages(
-                flag("operators", operators),
+                prefix.and(flag("operators", operators)),
                 List.of("name", "enabled", "operator", "hasPassword", "created"),
                 account.path("users"));
+    }
+
+    @Command(name = "search", description = "List the users of all accounts.", mixinStandardHelpOptions = true)
+    int search(
+            @Mixin PrefixOption prefix,
+            @Option(
+                            names = "--tenant",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Only users of this tenant.")
+                    String tenant,
+            @Option(names = "--operators", description = "Only users with an operator role.") boolean operators)
+            throws AdminFailure {
+        Map<String, Object> parameters = prefix.and(given("tenant", tenant));
+        parameters.putAll(flag("operators", operators));
+        return listPages(parameters, List.of("name", "account", "tenant", "enabled", "operator"), "users");
     }
 
     @Command(name = "show", description = "Show a user and its policies.", mixinStandardHelpOptions = true)

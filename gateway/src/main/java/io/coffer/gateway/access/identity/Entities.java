@@ -115,6 +115,31 @@ public final class Entities {
         return linkedTo(type, account, "", after, limit);
     }
 
+    /** The same for the names that begin with a prefix, in any letter case. */
+    public <E extends Entity> Page<E> startingWith(
+            Class<E> type, AccountId account, String prefix, String after, int limit) throws RequestException {
+        if (prefix.isEmpty()) {
+            return list(type, account, after, limit);
+        }
+        if (!EntityLimits.isName(prefix.stripTrailing())) {
+            return new Page<>(List.of(), "");
+        }
+        String folded = EntityInfo.fold(prefix);
+        Page<E> page = list(type, account, after.isEmpty() ? justBefore(folded) : after, limit);
+        List<E> matches = page.items().stream()
+                .filter(entity -> EntityInfo.fold(entity.name()).startsWith(folded))
+                .toList();
+        return new Page<>(matches, matches.size() < page.items().size() ? "" : page.next());
+    }
+
+    /** A text that sorts after all smaller names, and before this one. */
+    private static String justBefore(String name) {
+        int last = name.offsetByCodePoints(name.length(), -1);
+        return name.substring(0, last)
+                + Character.toString(name.codePointAt(last) - 1)
+                + Character.toString(Character.MAX_CODE_POINT);
+    }
+
     /**
      * The members of a group, or those that have a policy attached or as their boundary.
      *

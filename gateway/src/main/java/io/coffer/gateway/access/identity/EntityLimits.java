@@ -77,8 +77,7 @@ public final class EntityLimits {
                                 && role.maxSessionSeconds() <= MAX_SESSION_SECONDS,
                         "The longest session of a role is 3600 to " + MAX_SESSION_SECONDS + " seconds.");
                 if (!(before instanceof Role old && old.trustPolicy().equals(role.trustPolicy()))) {
-                    atMost(bytes(role.trustPolicy()), TRUST_POLICY_BYTES, "bytes for a trust policy");
-                    TrustPolicy.parse(role.trustPolicy());
+                    checkTrustPolicy(role.trustPolicy());
                 }
             }
             case ManagedPolicy policy -> {
@@ -143,7 +142,12 @@ public final class EntityLimits {
                 "A tag's key has 1 to 128, and its value up to 256 letters, digits, spaces and _.:/=+@-");
     }
 
-    static void checkPolicy(String document) throws RequestException {
+    public static void checkTrustPolicy(String document) throws RequestException {
+        atMost(bytes(document), TRUST_POLICY_BYTES, "bytes for a trust policy");
+        TrustPolicy.parse(document);
+    }
+
+    public static void checkPolicy(String document) throws RequestException {
         atMost(bytes(document), POLICY_BYTES, "bytes for a policy");
         IdentityPolicy.parse(document, "");
     }

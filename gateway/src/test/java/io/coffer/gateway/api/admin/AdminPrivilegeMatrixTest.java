@@ -102,6 +102,23 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FTALP     DELETE accounts/lab/groups/staff/policies/of-pat
             FTALP     PUT accounts/lab/roles/robot/policies/of-pat
             FTALP     DELETE accounts/lab/roles/robot/policies/of-pat
+            FORTALP   GET accounts/lab/users/ann/inline-policies/own
+            FTALP     PUT accounts/lab/users/ann/inline-policies/own {'document':READ}
+            FTALP     DELETE accounts/lab/users/ann/inline-policies/own
+            FTALP     PUT accounts/lab/users/ann/boundary/of-pat
+            FTALP     DELETE accounts/lab/users/ann/boundary
+            FORTALP   GET accounts/lab/groups/staff/inline-policies/own
+            FTALP     PUT accounts/lab/groups/staff/inline-policies/own {'document':READ}
+            FTALP     DELETE accounts/lab/groups/staff/inline-policies/own
+            FORTALP   GET accounts/lab/roles/robot/inline-policies/own
+            FTALP     PUT accounts/lab/roles/robot/inline-policies/own {'document':READ}
+            FTALP     DELETE accounts/lab/roles/robot/inline-policies/own
+            FTALP     PUT accounts/lab/roles/robot/boundary/of-pat
+            FTALP     DELETE accounts/lab/roles/robot/boundary
+            FTALP     PUT accounts/lab/roles/robot/trust-policy {'trustPolicy':TRUST}
+            *         POST policies/check {'document':READ}
+            FORTt     GET users?prefix=a
+            FORT      GET users?tenant=campus
             FORTALPS  GET keys?account=lab&user=ann
             FORTALP   GET keys?account=lab&users=true
             FTALPS    POST keys {'account':'lab','user':'ann'}
@@ -121,6 +138,7 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FORTt     GET usage
             *         GET own-buckets?usage=true
             *         GET bucket-options
+            FORT      GET usage?tenant=campus
             FT        DELETE buckets/lab-data?force=true
             FORTt     GET purges
             FORTAL    GET buckets/lab-data/delivery
@@ -315,6 +333,10 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
         call("POST accounts/lab/groups {'name':'staff'}");
         call("POST accounts/lab/roles {'name':'robot','trustPolicy':" + TRUST + "}");
         call("PUT accounts/lab/roles/robot/policies/of-pat");
+        for (String holder : List.of("users/ann", "groups/staff", "roles/robot")) {
+            call("PUT accounts/lab/" + holder + "/inline-policies/own {'document':" + READ.replace("s3:", "sqs:")
+                    + "}");
+        }
         user("lab", "dean", "tenant-admin");
         Key chief = user("root", "chief", "full");
         Key disabled = key("'account':'root'");

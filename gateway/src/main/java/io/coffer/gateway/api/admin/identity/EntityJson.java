@@ -1,5 +1,6 @@
 package io.coffer.gateway.api.admin.identity;
 
+import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.Group;
 import io.coffer.common.metadata.identity.ManagedPolicy;
 import io.coffer.common.metadata.identity.OperatorRole;
@@ -14,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The answers of the admin interface about users, groups, roles and policies. */
 final class EntityJson {
-    static final String INLINE = "Their names. IAM's calls read and change them.";
+    static final String INLINE = "The names of its inline policies.";
     static final String BOUNDARY = "The name of the policy that limits all others; empty for none.";
 
     private EntityJson() {}
@@ -31,6 +32,28 @@ final class EntityJson {
             return new ListedUser(
                     user.name(),
                     user.arn(),
+                    user.info().description(),
+                    user.enabled(),
+                    user.operator(),
+                    user.password() != null,
+                    Times.text(user.info().createdMillis()));
+        }
+    }
+
+    record FoundUser(
+            String name,
+            String account,
+            @Meaning("Empty for none.") String tenant,
+            String description,
+            boolean enabled,
+            OperatorRole operator,
+            boolean hasPassword,
+            String created) {
+        static FoundUser of(Account account, User user) {
+            return new FoundUser(
+                    user.name(),
+                    account.name(),
+                    account.tenant(),
                     user.info().description(),
                     user.enabled(),
                     user.operator(),
@@ -117,6 +140,14 @@ final class EntityJson {
             long attachments,
 
             JsonNode document) {}
+
+    record InlinePolicy(String name, JsonNode document) {}
+
+    record CheckedPolicy(
+            boolean valid,
+
+            @Meaning("The first fault; empty if the document is valid.")
+            String fault) {}
 
     static List<String> inline(PolicyHolder holder) {
         return List.copyOf(holder.permissions().inline().keySet());

@@ -2,6 +2,7 @@ package io.coffer.gateway.api.admin.identity;
 
 import static io.coffer.gateway.api.admin.route.Access.FULL;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
+import static io.coffer.gateway.api.admin.route.Access.SIGNED;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
 import io.coffer.common.metadata.identity.EntityKind;
@@ -24,20 +25,34 @@ final class EntityRoutes {
             Field.name("name", "Unique in the account, without regard to case.").needed();
     private static final Field PATH = Field.name("path", "Part of its ARN. Default: /");
     private static final Field DESCRIPTION = Field.text("description", "A text for human readers.");
+    private static final Field PREFIX =
+            Field.text("prefix", "Only names that begin with this text, in any letter case.");
+    private static final Field OPERATORS = Field.flag("operators", "Only those with an operator's role.");
+    private static final Field DOCUMENT =
+            Field.document("document", "In the language of IAM's policies.").needed();
+    private static final Field TRUST_POLICY = Field.document(
+                    "trustPolicy", "The policy that names the principals that may assume the role.")
+            .needed();
 
     private EntityRoutes() {}
 
     static List<Route> of(AdminParts parts, AdminScopeCheck reach) {
         NamedEntities named = new NamedEntities(parts, reach);
         PolicyOperations policies = new PolicyOperations(parts, named);
+        InlinePolicyOperations inline = new InlinePolicyOperations(parts, named);
         return Stream.of(
-                        users(new UserOperations(parts, named)),
+                        users(new UserOperations(parts, named, reach)),
                         groups(new GroupOperations(parts, named)),
                         roles(new RoleOperations(parts, named)),
                         policies(policies),
                         attachments(policies, User.class),
                         attachments(policies, Group.class),
-                        attachments(policies, Role.class))
+                        attachments(policies, Role.class),
+                        inlinePolicies(inline, User.class),
+                        inlinePolicies(inline, Group.class),
+                        inlinePolicies(inline, Role.class),
+                        boundaries(policies, User.class),
+                        boundaries(policies, Role.class))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -47,8 +62,16 @@ final class EntityRoutes {
         return List.of(
                 route("ListUsers", "GET" + IN + "users", READ_ONLY.orOwn("iam:ListUsers"), "Lists the users by name.")
                         .paged()
-                        .query(Field.flag("operators", "Only those with an operator's role."))
+                        .query(PREFIX, OPERATORS)
                         .lists(EntityJson.ListedUser.class, users::list),
+                route(
+                                "SearchUsers",
+                                "GET users",
+                                READ_ONLY.orTenantAdmin(),
+                                "Lists the users of all accounts that the caller reaches, by account. A page may be empty although more follow.")
+                        .paged()
+                        .query(PREFIX, OPERATORS, Field.name("tenant", "Only the users of this tenant."))
+                        .lists(EntityJson.FoundUser.class, users::search),
                 route(
                                 "CreateUser",
                                 "POST" + IN + "users",
@@ -128,6 +151,7 @@ final class EntityRoutes {
                                 READ_ONLY.orOwn("iam:ListGroups"),
                                 "Lists the groups by name.")
                         .paged()
+                        .query(PREFIX)
                         .lists(EntityJson.ListedUserGroup.class, groups::list),
                 route("CreateGroup", "POST" + IN + "groups", FULL.orOwn("iam:CreateGroup"), "Creates a group.")
                         .body(NAME, PATH, DESCRIPTION)
@@ -170,17 +194,10 @@ final class EntityRoutes {
         return List.of(
                 route("ListRoles", "GET" + IN + "roles", READ_ONLY.orOwn("iam:ListRoles"), "Lists the roles by name.")
                         .paged()
+                        .query(PREFIX)
                         .lists(EntityJson.ListedRole.class, roles::list),
                 route("CreateRole", "POST" + IN + "roles", FULL.orOwn("iam:CreateRole"), "Creates a role.")
-                        .body(
-                                NAME,
-                                PATH,
-                                DESCRIPTION,
-                                Field.document(
-                                                "trustPolicy",
-                                                "The policy that names the principals that may assume the role.")
-                                        .needed(),
-                                Field.count("maxSessionSeconds", "Default: 3600."))
+                        .body(NAME, PATH, DESCRIPTION, TRUST_POLICY, Field.count("maxSessionSeconds", "Default: 3600."))
                         .answers(EntityJson.ListedRole.class, roles::create),
                 route(
                                 "GetRole",
@@ -188,6 +205,13 @@ final class EntityRoutes {
                                 READ_ONLY.orOwn("iam:GetRole"),
                                 "Shows a role with its trust policy and the names of its policies.")
                         .answers(EntityJson.ShownRole.class, roles::show),
+                route(
+                                "PutTrustPolicy",
+                                "PUT" + role + "/trust-policy",
+                                FULL.orOwn("iam:UpdateAssumeRolePolicy"),
+                                "Replaces the trust policy of a role. Current sessions continue.")
+                        .body(TRUST_POLICY)
+                        .does(roles::setTrustPolicy),
                 route(
                                 "RevokeRoleSessions",
                                 "POST" + role + "/revoke-sessions",
@@ -204,8 +228,6 @@ final class EntityRoutes {
 
     private static List<Route> policies(PolicyOperations policies) {
         String policy = IN + "policies/{policy}";
-        Field document =
-                Field.document("document", "In the language of IAM's policies.").needed();
         return List.of(
                 route(
                                 "ListPolicies",
@@ -215,13 +237,22 @@ final class EntityRoutes {
                         .paged()
                         .query(Field.flag(
                                 "builtIn", "Lists the built-in policies, in one page, instead of the account's own."))
+                        .query(PREFIX)
                         .lists(EntityJson.ListedPolicy.class, policies::list),
+                route(
+                                "CheckPolicy",
+                                "POST policies/check",
+                                SIGNED,
+                                "Checks the document of a policy without storing it, and names its first fault.")
+                        .changingNothing()
+                        .body(DOCUMENT, Field.flag("trust", "Checks it as the trust policy of a role."))
+                        .answers(EntityJson.CheckedPolicy.class, PolicyOperations::check),
                 route(
                                 "CreatePolicy",
                                 "POST" + IN + "policies",
                                 FULL.orOwn("iam:CreatePolicy"),
                                 "Creates a managed policy.")
-                        .body(NAME, PATH, DESCRIPTION, document)
+                        .body(NAME, PATH, DESCRIPTION, DOCUMENT)
                         .answers(EntityJson.ListedPolicy.class, policies::create),
                 route(
                                 "GetPolicy",
@@ -234,7 +265,7 @@ final class EntityRoutes {
                                 "PUT" + policy,
                                 FULL.orOwn("iam:CreatePolicyVersion"),
                                 "Replaces the current document of a policy.")
-                        .body(document)
+                        .body(DOCUMENT)
                         .does(policies::update),
                 route(
                                 "DeletePolicy",
@@ -247,7 +278,7 @@ final class EntityRoutes {
     private static List<Route> attachments(PolicyOperations policies, Class<? extends PolicyHolder> type) {
         EntityKind kind = Entities.kindOf(type);
         String noun = type.getSimpleName();
-        String path = IN + kind.word() + "s/{" + kind.word() + "}/policies/{policy}";
+        String path = pathOf(kind) + "/policies/{policy}";
         String attach = "Attach" + noun + "Policy";
         String detach = "Detach" + noun + "Policy";
         return List.of(
@@ -263,5 +294,40 @@ final class EntityRoutes {
                                 FULL.orOwn("iam:" + detach),
                                 "Detaches a managed policy from a " + kind.word() + ".")
                         .does(request -> policies.detach(request, type)));
+    }
+
+    private static List<Route> inlinePolicies(InlinePolicyOperations inline, Class<? extends PolicyHolder> type) {
+        EntityKind kind = Entities.kindOf(type);
+        String noun = type.getSimpleName() + "Policy";
+        String path = pathOf(kind) + "/inline-policies/{policy}";
+        String policy = " an inline policy of a " + kind.word() + ".";
+        return List.of(
+                route("Get" + noun, "GET" + path, READ_ONLY.orOwn("iam:Get" + noun), "Shows" + policy)
+                        .answers(EntityJson.InlinePolicy.class, request -> inline.show(request, type)),
+                route("Put" + noun, "PUT" + path, FULL.orOwn("iam:Put" + noun), "Creates or replaces" + policy)
+                        .body(DOCUMENT)
+                        .does(request -> inline.put(request, type)),
+                route("Delete" + noun, "DELETE" + path, FULL.orOwn("iam:Delete" + noun), "Deletes" + policy)
+                        .does(request -> inline.delete(request, type)));
+    }
+
+    private static List<Route> boundaries(PolicyOperations policies, Class<? extends PolicyHolder> type) {
+        EntityKind kind = Entities.kindOf(type);
+        String noun = type.getSimpleName() + "PermissionsBoundary";
+        String path = pathOf(kind) + "/boundary";
+        String boundary = " the permissions boundary of a " + kind.word() + ".";
+        return List.of(
+                route(
+                                "Put" + noun,
+                                "PUT" + path + "/{policy}",
+                                FULL.orOwn("iam:Put" + noun),
+                                "Makes a managed policy" + boundary)
+                        .does(request -> policies.setBoundary(request, type)),
+                route("Delete" + noun, "DELETE" + path, FULL.orOwn("iam:Delete" + noun), "Removes" + boundary)
+                        .does(request -> policies.removeBoundary(request, type)));
+    }
+
+    private static String pathOf(EntityKind kind) {
+        return IN + kind.word() + "s/{" + kind.word() + "}";
     }
 }

@@ -25,7 +25,8 @@ final class GroupOperations {
     Page<EntityJson.ListedUserGroup> list(AdminRequest request) throws AdminException, RequestException {
         AccountId account = named.listable(request, EntityKind.GROUP);
         return Page.of(
-                entities.list(Group.class, account, request.parameter("after"), request.limit()),
+                entities.startingWith(
+                        Group.class, account, request.parameter("prefix"), request.parameter("after"), request.limit()),
                 EntityJson.ListedUserGroup::of);
     }
 

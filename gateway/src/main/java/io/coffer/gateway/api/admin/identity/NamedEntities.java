@@ -37,20 +37,32 @@ final class NamedEntities {
 
     /** The entity that the path names under the word for its kind. */
     <E extends Entity> E allowed(AdminRequest request, Class<E> type) throws AdminException, RequestException {
-        return allowed(request, request.caller(), type, request.route().access().action());
-    }
-
-    /** @param caller the request's, with more facts for conditions */
-    <E extends Entity> E allowed(AdminRequest request, Caller caller, Class<E> type, String action)
-            throws AdminException, RequestException {
         return allowed(
                 request,
-                caller,
+                request.caller(),
                 account(request),
                 type,
                 request.path(Entities.kindOf(type).word()),
-                action,
+                request.route().access().action(),
                 false);
+    }
+
+    /** The same for a request that names a policy. Conditions see its ARN under the key, even if the entity has another value for that key. */
+    <E extends Entity> E allowed(AdminRequest request, Class<E> type, String conditionKey, String policyArn)
+            throws AdminException, RequestException {
+        Account account = account(request);
+        EntityKind kind = Entities.kindOf(type);
+        String name = request.path(kind.word());
+        Optional<E> found = entities.find(type, account.id(), name);
+        Caller caller = found.isEmpty() ? request.caller() : entities.about(request.caller(), found.get());
+        reach.require(
+                request,
+                caller.with(conditionKey, List.of(policyArn)),
+                account,
+                request.route().access().action(),
+                found.map(Entity::arn).orElse(arn(account, kind, name)),
+                null);
+        return found.orElseThrow(() -> Entities.missing(kind, name));
     }
 
     /** The same for what users may do to themselves without a policy. */

@@ -3,11 +3,13 @@ package io.coffer.gateway.api.admin.identity;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.Entity;
+import io.coffer.common.metadata.identity.EntityInfo;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.ManagedPolicy;
 import io.coffer.common.metadata.identity.Permissions;
 import io.coffer.common.metadata.identity.PolicyHolder;
 import io.coffer.gateway.access.identity.Entities;
+import io.coffer.gateway.access.identity.EntityLimits;
 import io.coffer.gateway.access.identity.ManagedPolicies;
 import io.coffer.gateway.access.rights.BuiltInPolicies;
 import io.coffer.gateway.api.admin.route.AdminException;
@@ -20,8 +22,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** Managed policies and their attachments in the admin interface. Thread-safe. */
+/** Managed policies, their attachments and their use as boundaries in the admin interface. Thread-safe. */
 final class PolicyOperations {
+    private static final String POLICY_KEY = "iam:PolicyARN";
+    private static final String BOUNDARY_KEY = "iam:PermissionsBoundary";
+
     private final Entities entities;
     private final ManagedPolicies policies;
     private final InstantSource clock;
@@ -37,12 +42,19 @@ final class PolicyOperations {
     Page<EntityJson.ListedPolicy> list(AdminRequest request) throws AdminException, RequestException {
         AccountId account = named.listable(request, EntityKind.POLICY);
         if (request.switchedOn("builtIn")) {
+            String prefix = EntityInfo.fold(request.parameter("prefix"));
             return Page.all(BuiltInPolicies.all().stream()
+                    .filter(policy -> EntityInfo.fold(policy.name()).startsWith(prefix))
                     .map(EntityJson.ListedPolicy::of)
                     .toList());
         }
         return Page.of(
-                entities.list(ManagedPolicy.class, account, request.parameter("after"), request.limit()),
+                entities.startingWith(
+                        ManagedPolicy.class,
+                        account,
+                        request.parameter("prefix"),
+                        request.parameter("after"),
+                        request.limit()),
                 EntityJson.ListedPolicy::of);
     }
 
@@ -50,6 +62,21 @@ final class PolicyOperations {
         ManagedPolicy policy =
                 new ManagedPolicy(named.newInfo(request, EntityKind.POLICY), request.document("document"));
         return EntityJson.ListedPolicy.of(entities.create(request.caller(), policy));
+    }
+
+    /** Applies the rules that storing the document would apply. */
+    static EntityJson.CheckedPolicy check(AdminRequest request) throws AdminException {
+        String document = request.document("document");
+        try {
+            if (request.flag("trust")) {
+                EntityLimits.checkTrustPolicy(document);
+            } else {
+                EntityLimits.checkPolicy(document);
+            }
+            return new EntityJson.CheckedPolicy(true, "");
+        } catch (RequestException e) {
+            return new EntityJson.CheckedPolicy(false, String.valueOf(e.getMessage()));
+        }
     }
 
     EntityJson.ShownPolicy show(AdminRequest request) throws AdminException, RequestException {
@@ -96,7 +123,21 @@ final class PolicyOperations {
 
     void attach(AdminRequest request, Class<? extends PolicyHolder> type) throws AdminException, RequestException {
         Optional<ManagedPolicy> policy = policies.named(named.account(request).id(), request.path("policy"));
-        change(request, type, policy, Permissions::attach);
+        change(request, type, POLICY_KEY, policy, Permissions::attach);
+    }
+
+    void setBoundary(AdminRequest request, Class<? extends PolicyHolder> type) throws AdminException, RequestException {
+        Optional<ManagedPolicy> policy = policies.named(named.account(request).id(), request.path("policy"));
+        change(request, type, BOUNDARY_KEY, policy, Permissions::withBoundary);
+    }
+
+    void removeBoundary(AdminRequest request, Class<? extends PolicyHolder> type)
+            throws AdminException, RequestException {
+        PolicyHolder holder = named.allowed(request, type);
+        entities.change(
+                request.caller(),
+                holder,
+                stored -> stored.withPermissions(stored.permissions().withBoundary("")));
     }
 
     /** An account's own policy hides a built-in one of the same name, which the holder may have got before. */
@@ -110,22 +151,19 @@ final class PolicyOperations {
         Optional<ManagedPolicy> held = entities.withIds(ManagedPolicy.class, attached).stream()
                 .filter(policy -> policy.name().equalsIgnoreCase(name))
                 .findFirst();
-        change(request, type, held.isPresent() ? held : policies.named(account, name), Permissions::detach);
+        change(request, type, POLICY_KEY, held.isPresent() ? held : policies.named(account, name), Permissions::detach);
     }
 
     private void change(
             AdminRequest request,
             Class<? extends PolicyHolder> type,
+            String conditionKey,
             Optional<ManagedPolicy> found,
             BiFunction<Permissions, String, Permissions> change)
             throws AdminException, RequestException {
         String name = request.path("policy");
         String arn = found.map(Entity::arn).orElse(NamedEntities.arn(named.account(request), EntityKind.POLICY, name));
-        PolicyHolder holder = named.allowed(
-                request,
-                request.caller().with("iam:PolicyARN", List.of(arn)),
-                type,
-                request.route().access().action());
+        PolicyHolder holder = named.allowed(request, type, conditionKey, arn);
         ManagedPolicy policy = found.orElseThrow(() -> Entities.missing(EntityKind.POLICY, name));
         entities.change(
                 request.caller(),

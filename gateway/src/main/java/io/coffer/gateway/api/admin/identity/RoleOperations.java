@@ -24,7 +24,8 @@ final class RoleOperations {
     Page<EntityJson.ListedRole> list(AdminRequest request) throws AdminException, RequestException {
         AccountId account = named.listable(request, EntityKind.ROLE);
         return Page.of(
-                entities.list(Role.class, account, request.parameter("after"), request.limit()),
+                entities.startingWith(
+                        Role.class, account, request.parameter("prefix"), request.parameter("after"), request.limit()),
                 EntityJson.ListedRole::of);
     }
 
@@ -52,6 +53,11 @@ final class RoleOperations {
                 named.names(role.permissions().attached()),
                 EntityJson.inline(role),
                 named.boundary(role));
+    }
+
+    void setTrustPolicy(AdminRequest request) throws AdminException, RequestException {
+        String document = request.document("trustPolicy");
+        entities.change(request.caller(), named.allowed(request, Role.class), role -> role.withTrustPolicy(document));
     }
 
     void revokeSessions(AdminRequest request) throws AdminException, RequestException {

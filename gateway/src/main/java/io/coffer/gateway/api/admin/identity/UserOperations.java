@@ -1,6 +1,7 @@
 package io.coffer.gateway.api.admin.identity;
 
 import io.coffer.common.id.AccountId;
+import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.account.Account;
 import io.coffer.common.metadata.identity.EntityKind;
 import io.coffer.common.metadata.identity.IdentityQuery;
@@ -14,6 +15,7 @@ import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.api.admin.route.AdminException;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Meaning;
 import io.coffer.gateway.api.admin.route.Page;
 import io.coffer.gateway.api.admin.route.Times;
@@ -30,21 +32,61 @@ final class UserOperations {
     private final Passwords passwords;
     private final Federation federation;
     private final NamedEntities named;
+    private final AdminScopeCheck reach;
 
-    UserOperations(AdminParts parts, NamedEntities named) {
+    UserOperations(AdminParts parts, NamedEntities named, AdminScopeCheck reach) {
         this.entities = parts.identities().entities();
         this.keys = parts.identities().keys();
         this.passwords = parts.identities().passwords();
         this.federation = parts.federation();
         this.named = named;
+        this.reach = reach;
     }
 
     Page<EntityJson.ListedUser> list(AdminRequest request) throws AdminException, RequestException {
         AccountId account = named.listable(request, EntityKind.USER);
-        String link = request.switchedOn("operators") ? IdentityQuery.OPERATORS : "";
         return Page.of(
-                entities.linkedTo(User.class, account, link, request.parameter("after"), request.limit()),
-                EntityJson.ListedUser::of);
+                matching(request, account, request.parameter("after"), request.limit()), EntityJson.ListedUser::of);
+    }
+
+    Page<EntityJson.FoundUser> search(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        return reach.acrossTenant(
+                request,
+                request.parameter("tenant"),
+                request.parameter("after"),
+                (account, after, limit) -> mayList(request, account)
+                        ? Page.of(
+                                matching(request, account.id(), after, limit),
+                                user -> EntityJson.FoundUser.of(account, user))
+                        : Page.all(List.of()));
+    }
+
+    /** A policy that denies listing an account's users hides them from a search too. */
+    private boolean mayList(AdminRequest request, Account account) {
+        try {
+            reach.require(
+                    request,
+                    request.caller(),
+                    account,
+                    "iam:ListUsers",
+                    NamedEntities.arn(account, EntityKind.USER, ""),
+                    null);
+            return true;
+        } catch (RequestException denied) {
+            return false;
+        }
+    }
+
+    private io.coffer.gateway.access.identity.Page<User> matching(
+            AdminRequest request, AccountId account, String after, int limit) throws AdminException, RequestException {
+        String prefix = request.parameter("prefix");
+        if (!request.switchedOn("operators")) {
+            return entities.startingWith(User.class, account, prefix, after, limit);
+        }
+        if (!prefix.isEmpty()) {
+            throw AdminException.invalid("give either 'prefix' or 'operators'");
+        }
+        return entities.linkedTo(User.class, account, IdentityQuery.OPERATORS, after, limit);
     }
 
     EntityJson.ListedUser create(AdminRequest request) throws AdminException, RequestException {

@@ -122,10 +122,19 @@ public final class AdminScopeCheck {
      */
     public <T> Page<T> acrossTenant(AdminRequest request, String after, AccountList<T> list)
             throws AdminException, RefusedException, RequestException {
+        return acrossTenant(request, "", after, list);
+    }
+
+    /** @param named the tenant whose accounts are wanted; empty for all accounts that the caller reaches */
+    public <T> Page<T> acrossTenant(AdminRequest request, String named, String after, AccountList<T> list)
+            throws AdminException, RefusedException, RequestException {
+        String tenant = named.isEmpty()
+                ? request.caller().account().tenant()
+                : tenant(request, named).name();
         int slash = after.indexOf('/');
         String first = slash < 0 ? after : after.substring(0, slash);
         int limit = request.limit();
-        var following = identities.tenants().accounts(request.caller().account().tenant(), first, ACCOUNTS_PER_PAGE);
+        var following = identities.tenants().accounts(tenant, first, ACCOUNTS_PER_PAGE);
         List<Account> accounts = new ArrayList<>(following.items());
         if (slash >= 0) {
             identities

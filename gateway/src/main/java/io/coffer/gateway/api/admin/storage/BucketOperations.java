@@ -124,9 +124,14 @@ final class BucketOperations {
     private Page<Bucket> buckets(AdminRequest request) throws AdminException, RefusedException, RequestException {
         String prefix = request.parameter("prefix");
         String owner = request.parameter("account");
-        if (owner.isEmpty() && request.scope() == Scope.TENANT) {
+        String tenant = request.parameter("tenant");
+        if (!owner.isEmpty() && !tenant.isEmpty()) {
+            throw AdminException.invalid("give either 'account' or 'tenant'");
+        }
+        if (!tenant.isEmpty() || (owner.isEmpty() && request.scope() == Scope.TENANT)) {
             return reach.acrossTenant(
                     request,
+                    tenant,
                     request.parameter("after"),
                     (account, after, limit) -> buckets(account.id(), prefix, after, limit));
         }

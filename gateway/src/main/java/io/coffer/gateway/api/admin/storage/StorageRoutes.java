@@ -31,7 +31,8 @@ public final class StorageRoutes {
     private static List<Route> buckets(BucketOperations buckets) {
         Field[] narrowing = {
             Field.text("prefix", "Only buckets whose names begin with this prefix."),
-            Field.name("account", "Only the buckets of this account.")
+            Field.name("account", "Only the buckets of this account."),
+            Field.name("tenant", "Only the buckets of this tenant, by account and name.")
         };
         return List.of(
                 route(

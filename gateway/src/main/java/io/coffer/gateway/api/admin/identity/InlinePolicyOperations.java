@@ -1,0 +1,51 @@
+package io.coffer.gateway.api.admin.identity;
+
+import io.coffer.common.metadata.identity.EntityKind;
+import io.coffer.common.metadata.identity.PolicyHolder;
+import io.coffer.gateway.access.identity.Entities;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.core.error.RequestException;
+import java.util.Map;
+
+/** The inline policies of users, groups and roles in the admin interface. Thread-safe. */
+final class InlinePolicyOperations {
+    private final Entities entities;
+    private final NamedEntities named;
+
+    InlinePolicyOperations(AdminParts parts, NamedEntities named) {
+        this.entities = parts.identities().entities();
+        this.named = named;
+    }
+
+    EntityJson.InlinePolicy show(AdminRequest request, Class<? extends PolicyHolder> type)
+            throws AdminException, RequestException {
+        Map.Entry<String, String> policy = find(named.allowed(request, type), request.path("policy"));
+        return new EntityJson.InlinePolicy(policy.getKey(), EntityJson.document(policy.getValue()));
+    }
+
+    void put(AdminRequest request, Class<? extends PolicyHolder> type) throws AdminException, RequestException {
+        String document = request.document("document");
+        PolicyHolder holder = named.allowed(request, type);
+        entities.change(
+                request.caller(),
+                holder,
+                stored -> stored.withPermissions(stored.permissions().withInline(request.path("policy"), document)));
+    }
+
+    void delete(AdminRequest request, Class<? extends PolicyHolder> type) throws AdminException, RequestException {
+        PolicyHolder holder = named.allowed(request, type);
+        entities.change(request.caller(), holder, stored -> {
+            String name = find(stored, request.path("policy")).getKey();
+            return stored.withPermissions(stored.permissions().withInline(name, null));
+        });
+    }
+
+    private static Map.Entry<String, String> find(PolicyHolder holder, String name) throws RequestException {
+        return holder.permissions().inline().entrySet().stream()
+                .filter(policy -> policy.getKey().equalsIgnoreCase(name))
+                .findFirst()
+                .orElseThrow(() -> Entities.missing(EntityKind.POLICY, name));
+    }
+}
