@@ -1,6 +1,7 @@
 import type { components, operations, paths } from "admin-api";
 import createClient from "openapi-fetch";
 import createQueries from "openapi-react-query";
+import { common } from "../ui/texts";
 import { base, Refusal, SESSION_HEADER, send } from "./http";
 
 /** The documents of the admin API by their names. These types are generated from its OpenAPI document. */
@@ -18,6 +19,14 @@ async function sendOrThrow(request: Request): Promise<Response> {
 
 /** Calls the admin API. A refusal is thrown as a {@link Refusal}. */
 export const admin = createClient<paths>({ baseUrl: base, headers: SESSION_HEADER, fetch: sendOrThrow });
+
+// Browsers resolve these segments, so `users/../disable` would disable the account.
+admin.use({
+  onRequest({ params }) {
+    const dots = Object.values(params.path ?? {}).find((value) => value === "." || value === "..");
+    if (dots) throw new Error(common.notAddressable(String(dots)));
+  },
+});
 
 /** Reads from the admin API in a component: `useAdmin("get", "/v1/status")`. */
 export const { useQuery: useAdmin } = createQueries(admin);

@@ -23,6 +23,8 @@ export const de: typeof en = {
   refused: "Die Anfrage wurde abgelehnt",
   unreachable: "Der Server ist nicht erreichbar. Prüfen Sie die Verbindung.",
   answeredWith: (status) => `Der Server oder ein Proxy hat mit Status ${status} geantwortet.`,
+  notAddressable: (name) =>
+    `Ein Browser kann den Namen „${name}“ nicht adressieren. Verwenden Sie dafür die Kommandozeile.`,
   requestId: "Anfrage-ID",
   tryAgain: "Erneut versuchen",
   why: "Warum?",

@@ -22,6 +22,7 @@ export const en = {
   refused: "The request was refused",
   unreachable: "The server cannot be reached. Check the connection.",
   answeredWith: (status: number) => `The server or a proxy answered with status ${status}.`,
+  notAddressable: (name: string) => `A browser cannot address the name “${name}”. Use the command line for it.`,
   requestId: "Request id",
   tryAgain: "Try again",
   why: "Why?",

@@ -23,6 +23,7 @@ export const ko: typeof en = {
   refused: "요청이 거부되었습니다",
   unreachable: "서버에 연결할 수 없습니다. 연결을 확인하세요.",
   answeredWith: (status) => `서버 또는 프록시가 상태 ${status}(으)로 응답했습니다.`,
+  notAddressable: (name) => `브라우저에서는 “${name}” 이름을 지정할 수 없습니다. 명령줄을 사용하세요.`,
   requestId: "요청 ID",
   tryAgain: "다시 시도",
   why: "이유 보기",

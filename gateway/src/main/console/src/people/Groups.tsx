@@ -1,0 +1,153 @@
+import { Menu } from "@mantine/core";
+import { UsersRound } from "lucide-react";
+import { useState } from "react";
+import { useNavigate } from "react-router";
+import { admin, answer, type Schema, useAdmin } from "../api/admin";
+import { usePages } from "../api/queries";
+import { count } from "../language/format";
+import { useSession } from "../session/useSession";
+import { DataTable } from "../ui/DataTable";
+import { FormDialog, useDialog } from "../ui/Dialog";
+import { Empty } from "../ui/Empty";
+import { Loaded } from "../ui/Loaded";
+import { Section } from "../ui/Page";
+import { menuColumn } from "../ui/RowMenu";
+import { common } from "../ui/texts";
+import { Facts, Time } from "../ui/values";
+import { attach, create, join, leave } from "./changes";
+import { AddDialog, DeleteItem } from "./dialogs";
+import { EntityList } from "./EntityList";
+import { EntityPage } from "./EntityPage";
+import { about, type Entity, KINDS, listOf, pageOf, ROUTES, useAccount, useEntity } from "./entity";
+import { DescriptionField, NameField, NamesPicker } from "./fields";
+import { Copyable, createdColumn, Enabled, NameLink, type Open, SectionButton, stateColumn } from "./parts";
+import { Permissions } from "./policies/Permissions";
+import { t } from "./texts";
+import { apply, useChanges } from "./useChanges";
+
+export function Groups() {
+  const account = useAccount();
+  return (
+    <EntityList<Schema["ListedUserGroup"]>
+      kind="group"
+      icon={UsersRound}
+      fetchPage={(query) => answer(admin.GET(KINDS.group.list, { params: { path: { account }, query } }))}
+      columns={[createdColumn]}
+      creation={(close) => <CreateGroup account={account} onClose={close} />}
+    />
+  );
+}
+
+function CreateGroup({ account, onClose }: { account: string; onClose: () => void }) {
+  const { may } = useSession();
+  const navigate = useNavigate();
+  const [name, setName] = useState("");
+  const [description, setDescription] = useState("");
+  const [users, setUsers] = useState<string[]>([]);
+  const [policies, setPolicies] = useState<string[]>([]);
+  const group = { kind: "group", account, name: name.trim() } as const;
+  const creation = create(group, description);
+  const { form, isDone } = useChanges([
+    creation,
+    ...policies.map((policy) => attach(group, policy)),
+    ...users.map((user) => join(account, group.name, user)),
+  ]);
+  return (
+    <FormDialog
+      title={t.group.create}
+      submit={common.create}
+      onClose={onClose}
+      onDone={() => navigate(pageOf(group))}
+      {...form}
+    >
+      <NameField value={name} onChange={setName} disabled={isDone(creation)} />
+      <DescriptionField value={description} onChange={setDescription} disabled={isDone(creation)} />
+      {may("AttachGroupPolicy") && (
+        <NamesPicker kind="policy" account={account} value={policies} onChange={setPolicies} />
+      )}
+      {may("AddUserToGroup") && <NamesPicker kind="user" account={account} value={users} onChange={setUsers} />}
+    </FormDialog>
+  );
+}
+
+export function GroupPage() {
+  const group = useEntity("group");
+  const { may } = useSession();
+  const [dialog, open] = useDialog();
+  const query = useAdmin("get", ROUTES.group, about(group));
+  return (
+    <EntityPage
+      entity={group}
+      menu={may("DeleteGroup") && <DeleteItem entity={group} open={open} next={listOf(group)} />}
+    >
+      <Loaded query={query} height={320}>
+        {(shown) => (
+          <>
+            <Section title={t.details}>
+              <Facts
+                facts={[
+                  !!shown.description && [t.description, shown.description],
+                  !shown.enabled && [t.state, <Enabled key="state" enabled={false} />],
+                  [t.members, count(shown.members)],
+                  [t.created, <Time key="created" at={shown.created} />],
+                  ["ARN", <Copyable key="arn">{shown.arn}</Copyable>],
+                ]}
+              />
+            </Section>
+            <Permissions holder={group} shown={shown} open={open} />
+            <Members group={group} open={open} />
+          </>
+        )}
+      </Loaded>
+      {dialog}
+    </EntityPage>
+  );
+}
+
+function Members({ group, open }: { group: Entity<"group">; open: Open }) {
+  const { may } = useSession();
+  const { account, name } = group;
+  const rows = usePages(["members", account, name], (after) =>
+    answer(admin.GET(`${ROUTES.group}/members`, { params: { ...about(group).params, query: { after, limit: 200 } } })),
+  );
+  const add = (close: () => void) => (
+    <AddDialog
+      title={t.addMembers}
+      kind="user"
+      account={account}
+      change={(user) => join(account, name, user)}
+      onClose={close}
+    />
+  );
+  const menu = menuColumn<Schema["ListedUser"]>(
+    (user) => user.name,
+    (user) => (
+      <Menu.Item
+        onClick={() => apply(leave(account, name, user.name), t.left(user.name, name), join(account, name, user.name))}
+      >
+        {t.removeFromGroup}
+      </Menu.Item>
+    ),
+  );
+  return (
+    <Section
+      title={t.members}
+      actions={may("AddUserToGroup") && <SectionButton onClick={() => open(add)}>{t.addMembers}</SectionButton>}
+    >
+      <DataTable
+        label={t.members}
+        rows={rows}
+        rowKey={(user) => user.name}
+        empty={<Empty icon={UsersRound} title={t.noMembers} />}
+        columns={[
+          {
+            title: common.name,
+            cell: (user) => <NameLink to={pageOf({ kind: "user", account, name: user.name })}>{user.name}</NameLink>,
+          },
+          stateColumn,
+          ...(may("RemoveUserFromGroup") ? [menu] : []),
+        ]}
+      />
+    </Section>
+  );
+}

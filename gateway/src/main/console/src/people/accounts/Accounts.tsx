@@ -1,0 +1,118 @@
+import { TextInput } from "@mantine/core";
+import { Briefcase } from "lucide-react";
+import { useState } from "react";
+import { useNavigate } from "react-router";
+import { type Schema, useAdmin } from "../../api/admin";
+import { rowsOf } from "../../api/queries";
+import { LevelProfile } from "../../profiles/LevelProfile";
+import { useSession } from "../../session/useSession";
+import { type Column, DataTable } from "../../ui/DataTable";
+import { FormDialog, useDialog } from "../../ui/Dialog";
+import { Empty } from "../../ui/Empty";
+import { menuColumn } from "../../ui/RowMenu";
+import { common } from "../../ui/texts";
+import { accountPage, tenantPage } from "../entity";
+import { NameField, PasswordField } from "../fields";
+import { PeopleTab } from "../PeopleTab";
+import {
+  CreateButton,
+  createdColumn,
+  Hint,
+  NameLink,
+  nothingFound,
+  type Open,
+  stateColumn,
+  Toolbar,
+  useFilter,
+} from "../parts";
+import { t } from "../texts";
+import { useChanges } from "../useChanges";
+import { AccountItems, TenantPicker } from "./AccountItems";
+import { createAccount, setRootPassword } from "./changes";
+
+type Account = Schema["ListedAccount"];
+
+/** All accounts within reach. A person who reaches only their own account sees its profile instead. */
+export function Accounts() {
+  const { may, sender } = useSession();
+  const filter = useFilter();
+  const [dialog, open] = useDialog();
+  const create = may("CreateAccount") && (
+    <CreateButton onClick={() => open((close) => <CreateAccount onClose={close} />)}>{t.createAccount}</CreateButton>
+  );
+  return (
+    <PeopleTab>
+      {may("ListAccounts") ? (
+        <>
+          <Toolbar label={t.filterAccounts} action={create} />
+          <AccountTable filter={filter} open={open} />
+        </>
+      ) : (
+        <LevelProfile level={{ kind: "account", name: sender.account }} />
+      )}
+      {dialog}
+    </PeopleTab>
+  );
+}
+
+export function AccountTable({ tenant, filter = "", open }: { tenant?: string; filter?: string; open: Open }) {
+  const { may } = useSession();
+  const matches = ({ name, accountId, email, tenant: owner }: Account) =>
+    [name, accountId, email, owner].some((text) => text.toLowerCase().includes(filter.toLowerCase()));
+  const query = useAdmin("get", "/v1/accounts", tenant ? { params: { query: { tenant } } } : undefined);
+  const tenantColumn: Column<Account> = {
+    title: t.tenant,
+    wideOnly: true,
+    cell: (account) => account.tenant && <NameLink to={tenantPage(account.tenant)}>{account.tenant}</NameLink>,
+  };
+  const menu = menuColumn<Account>(
+    (account) => account.name,
+    (account) => <AccountItems account={account} open={open} />,
+  );
+  return (
+    <DataTable
+      label={t.accounts}
+      rows={rowsOf(query, (page) => page.items.filter(matches))}
+      rowKey={(account) => account.accountId}
+      empty={filter ? nothingFound : <Empty icon={Briefcase} title={t.noAccounts} text={t.accountPurpose} />}
+      columns={[
+        { title: common.name, cell: (account) => <NameLink to={accountPage(account.name)}>{account.name}</NameLink> },
+        ...(tenant ? [] : [tenantColumn]),
+        { title: t.accountId, width: 150, wideOnly: true, cell: (account) => account.accountId },
+        stateColumn,
+        createdColumn,
+        ...(may("DeleteAccount") ? [menu] : []),
+      ]}
+    />
+  );
+}
+
+/** With a tenant, the dialog offers no other. */
+export function CreateAccount({ tenant, onClose }: { tenant?: string; onClose: () => void }) {
+  const { may } = useSession();
+  const navigate = useNavigate();
+  const [typed, setName] = useState("");
+  const [email, setEmail] = useState("");
+  const [chosen, setChosen] = useState("");
+  const [password, setPassword] = useState("");
+  const name = typed.trim();
+  const creation = createAccount(name, email.trim(), tenant ?? chosen);
+  const { form, isDone } = useChanges([creation, password && setRootPassword(name, password)]);
+  const disabled = isDone(creation);
+  return (
+    <FormDialog
+      title={t.createAccount}
+      size="lg"
+      submit={common.create}
+      onClose={onClose}
+      onDone={() => navigate(accountPage(name))}
+      {...form}
+    >
+      <Hint>{t.accountPurpose}</Hint>
+      <NameField value={typed} onChange={setName} disabled={disabled} />
+      <TextInput label={t.email} value={email} onChange={(event) => setEmail(event.target.value)} disabled={disabled} />
+      {!tenant && may("MoveAccount") && <TenantPicker value={chosen} onChange={setChosen} disabled={disabled} />}
+      <PasswordField label={t.rootPassword} value={password} onChange={setPassword} />
+    </FormDialog>
+  );
+}

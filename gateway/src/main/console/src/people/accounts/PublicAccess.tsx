@@ -1,0 +1,60 @@
+import { Checkbox } from "@mantine/core";
+import { useState } from "react";
+import { type Schema, useAdmin } from "../../api/admin";
+import { useSession } from "../../session/useSession";
+import { FormDialog } from "../../ui/Dialog";
+import { Loaded } from "../../ui/Loaded";
+import { Section } from "../../ui/Page";
+import { common } from "../../ui/texts";
+import { Facts, State } from "../../ui/values";
+import { type Open, SectionButton } from "../parts";
+import { t } from "../texts";
+import { submitting } from "../useChanges";
+import { inAccount, setBlock } from "./changes";
+
+type Block = Schema["AccountBlock"];
+
+const FLAGS = ["blockPublicAcls", "ignorePublicAcls", "blockPublicPolicy", "restrictPublicBuckets"] as const;
+
+export function PublicAccess({ account, open }: { account: string; open: Open }) {
+  const query = useAdmin("get", "/v1/accounts/{account}/public-access-block", inAccount(account));
+  const stored = query.data;
+  const edit = useSession().may("PutAccountBlock") && stored && (
+    <SectionButton onClick={() => open((close) => <EditBlock account={account} stored={stored} onClose={close} />)}>
+      {common.edit}
+    </SectionButton>
+  );
+  return (
+    <Section title={t.publicAccess} description={t.publicAccessPurpose} actions={edit}>
+      <Loaded query={query} height={100}>
+        {(block) => (
+          <Facts
+            facts={FLAGS.map((flag) => [
+              t.blockFlags[flag],
+              <State key={flag} tone={block[flag] ? "good" : "neutral"}>
+                {block[flag] ? t.on : t.off}
+              </State>,
+            ])}
+          />
+        )}
+      </Loaded>
+    </Section>
+  );
+}
+
+function EditBlock({ account, stored, onClose }: { account: string; stored: Block; onClose: () => void }) {
+  const [block, change] = useState(stored);
+  return (
+    <FormDialog title={t.publicAccess} submit={common.save} onClose={onClose} {...submitting(setBlock(account, block))}>
+      {FLAGS.map((flag) => (
+        <Checkbox
+          key={flag}
+          label={t.blockFlags[flag]}
+          description={t.blockEffects[flag]}
+          checked={block[flag]}
+          onChange={(event) => change({ ...block, [flag]: event.target.checked })}
+        />
+      ))}
+    </FormDialog>
+  );
+}

@@ -1,0 +1,62 @@
+import { useQuery } from "@tanstack/react-query";
+import { admin, answer, type Schema } from "../../api/admin";
+import { bytes, count } from "../../language/format";
+import { type Column, DataTable } from "../../ui/DataTable";
+import { Loaded } from "../../ui/Loaded";
+import { Section } from "../../ui/Page";
+import { Name } from "../../ui/values";
+import { Hint, known } from "../parts";
+import { t } from "../texts";
+
+type Bucket = Schema["BucketUsage"];
+type Owner = { account: string } | { tenant: string };
+
+const LARGEST = 5;
+
+async function allBuckets(of: Owner, signal: AbortSignal): Promise<Bucket[]> {
+  const buckets: Bucket[] = [];
+  let after: string | undefined;
+  do {
+    const page = await answer(admin.GET("/v1/usage", { params: { query: { ...of, after } }, signal }));
+    buckets.push(...page.items);
+    after = page.next ?? undefined;
+  } while (after);
+  return buckets.sort((a, b) => b.bytes - a.bytes);
+}
+
+/** The totals of an account or a tenant, and its largest buckets. */
+export function Usage({ of }: { of: Owner }) {
+  const query = useQuery({ queryKey: ["usage", of], queryFn: ({ signal }) => allBuckets(of, signal) });
+  const total = (figure: "bytes" | "objects") => query.data?.reduce((sum, bucket) => sum + bucket[figure], 0) ?? 0;
+  const ownerColumn: Column<Bucket> = { title: t.account, wideOnly: true, cell: (row) => <Name>{row.owner}</Name> };
+  return (
+    <Section
+      title={t.usage}
+      description={query.data?.length ? t.usageTotal(bytes(total("bytes")), total("objects"), query.data.length) : ""}
+    >
+      <Loaded query={query} height={60}>
+        {(buckets) =>
+          buckets.length === 0 ? (
+            <Hint>{t.noBuckets}</Hint>
+          ) : (
+            <DataTable
+              label={t.usage}
+              rows={known(buckets.slice(0, LARGEST))}
+              rowKey={(row) => row.bucket}
+              empty={null}
+              columns={[
+                {
+                  title: buckets.length > LARGEST ? t.largestBuckets : t.bucket,
+                  cell: (row) => <Name>{row.bucket}</Name>,
+                },
+                ...("tenant" in of ? [ownerColumn] : []),
+                { title: t.objects, width: 140, alignRight: true, wideOnly: true, cell: (row) => count(row.objects) },
+                { title: t.size, width: 110, alignRight: true, cell: (row) => bytes(row.bytes) },
+              ]}
+            />
+          )
+        }
+      </Loaded>
+    </Section>
+  );
+}

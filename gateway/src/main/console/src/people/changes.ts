@@ -1,0 +1,121 @@
+import { admin, type Schema } from "../api/admin";
+import { shell } from "../ui/Command";
+import { about, type Entity, type Holder, KINDS, ROUTES } from "./entity";
+import type { Change } from "./useChanges";
+
+type User = Entity<"user">;
+export type OperatorRole = Schema["ListedUser"]["operator"];
+
+/** `coffer admin KIND VERB NAME … --account ACCOUNT` */
+function command({ kind, account, name }: Entity, verb: string, ...words: (string | string[])[]) {
+  return shell(`coffer admin ${kind} ${verb}`, name, words, "--account", account);
+}
+
+function policyCommand({ kind, account, name }: Holder, verb: string, ...words: string[]) {
+  return shell(`coffer admin policy ${verb}`, words, `--${kind}`, name, "--account", account);
+}
+
+function piped(document: string, into: string) {
+  return `${shell("printf %s", document.replace(/\s*\n\s*/g, " "))} | ${into}`;
+}
+
+const described = (description: string) => description && ["--description", description];
+
+export const create = (entity: Entity<"user" | "group">, description: string): Change => ({
+  command: command(entity, "create", described(description)),
+  run: () => admin.POST(KINDS[entity.kind].list, { ...about(entity), body: { name: entity.name, description } }),
+});
+
+export const createRole = (role: Entity<"role">, description: string, trustPolicy: string): Change => ({
+  command: piped(trustPolicy, command(role, "create", "-", described(description))),
+  run: () => admin.POST(KINDS.role.list, { ...about(role), body: { name: role.name, description, trustPolicy } }),
+});
+
+export const createPolicy = (policy: Entity<"policy">, description: string, document: string): Change => ({
+  command: piped(document, command(policy, "create", "-", described(description))),
+  run: () => admin.POST(KINDS.policy.list, { ...about(policy), body: { name: policy.name, description, document } }),
+});
+
+/** A user is deleted together with its keys. */
+export const remove = (entity: Entity): Change => ({
+  command: command(entity, "delete", entity.kind === "user" ? "--force" : ""),
+  run: () =>
+    entity.kind === "user"
+      ? admin.DELETE(ROUTES.user, { params: { ...about(entity).params, query: { force: true } } })
+      : admin.DELETE(ROUTES[entity.kind], about(entity)),
+});
+
+export const switchUser = (user: User, verb: "enable" | "disable"): Change => ({
+  command: command(user, verb),
+  run: () => admin.POST(`${ROUTES.user}/${verb}`, about(user)),
+});
+
+export const setPassword = (user: User, password: string): Change => ({
+  command: command(user, "password"),
+  run: () => admin.PUT(`${ROUTES.user}/password`, { ...about(user), body: { password } }),
+});
+
+export const removePassword = (user: User): Change => ({
+  command: command(user, "password", "--remove"),
+  run: () => admin.DELETE(`${ROUTES.user}/password`, about(user)),
+});
+
+export const setOperator = (user: User, role: OperatorRole): Change => ({
+  command: command(user, "operator", role.toLowerCase().replace("_", "-")),
+  run: () => admin.PUT(`${ROUTES.user}/operator`, { ...about(user), body: { role } }),
+});
+
+export const revokeSessions = (holder: Entity<"user" | "role">): Change => ({
+  command: command(holder, "revoke-sessions"),
+  run: () => admin.POST(`${ROUTES[holder.kind]}/revoke-sessions`, about(holder)),
+});
+
+export const join = (account: string, group: string, user: string): Change => ({
+  command: shell("coffer admin group add", group, user, "--account", account),
+  run: () => admin.PUT(`${ROUTES.group}/members/{user}`, { params: { path: { account, group, user } } }),
+});
+
+export const leave = (account: string, group: string, user: string): Change => ({
+  command: shell("coffer admin group remove", group, user, "--account", account),
+  run: () => admin.DELETE(`${ROUTES.group}/members/{user}`, { params: { path: { account, group, user } } }),
+});
+
+export const setTrustPolicy = (role: Entity<"role">, trustPolicy: string): Change => ({
+  command: piped(trustPolicy, command(role, "trust", "-")),
+  run: () => admin.PUT(`${ROUTES.role}/trust-policy`, { ...about(role), body: { trustPolicy } }),
+});
+
+export const updatePolicy = (policy: Entity<"policy">, document: string): Change => ({
+  command: piped(document, command(policy, "update", "-")),
+  run: () => admin.PUT(ROUTES.policy, { ...about(policy), body: { document } }),
+});
+
+export const attach = (holder: Holder, policy: string): Change => ({
+  command: policyCommand(holder, "attach", policy),
+  run: () => admin.PUT(`${ROUTES[holder.kind]}/policies/{policy}`, about(holder, policy)),
+});
+
+export const detach = (holder: Holder, policy: string): Change => ({
+  command: policyCommand(holder, "detach", policy),
+  run: () => admin.DELETE(`${ROUTES[holder.kind]}/policies/{policy}`, about(holder, policy)),
+});
+
+export const putInline = (holder: Holder, policy: string, document: string): Change => ({
+  command: piped(document, policyCommand(holder, "put-inline", policy, "-")),
+  run: () =>
+    admin.PUT(`${ROUTES[holder.kind]}/inline-policies/{policy}`, { ...about(holder, policy), body: { document } }),
+});
+
+export const deleteInline = (holder: Holder, policy: string): Change => ({
+  command: policyCommand(holder, "delete-inline", policy),
+  run: () => admin.DELETE(`${ROUTES[holder.kind]}/inline-policies/{policy}`, about(holder, policy)),
+});
+
+/** The empty name removes the boundary. */
+export const setBoundary = (holder: Entity<"user" | "role">, policy: string): Change => ({
+  command: policyCommand(holder, policy ? "set-boundary" : "remove-boundary", policy),
+  run: () =>
+    policy
+      ? admin.PUT(`${ROUTES[holder.kind]}/boundary/{policy}`, about(holder, policy))
+      : admin.DELETE(`${ROUTES[holder.kind]}/boundary`, about(holder)),
+});

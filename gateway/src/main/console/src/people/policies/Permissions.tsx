@@ -1,0 +1,162 @@
+import { Anchor, Menu } from "@mantine/core";
+import { useState } from "react";
+import { admin, answer } from "../../api/admin";
+import { useSession } from "../../session/useSession";
+import { DataTable } from "../../ui/DataTable";
+import { Dialog, FormDialog } from "../../ui/Dialog";
+import { JsonEditor } from "../../ui/JsonEditor";
+import { act, showDone, showFailure } from "../../ui/notices";
+import { Section } from "../../ui/Page";
+import { menuColumn } from "../../ui/RowMenu";
+import { common } from "../../ui/texts";
+import { Name } from "../../ui/values";
+import { attach, deleteInline, detach, putInline, setBoundary } from "../changes";
+import { AddDialog } from "../dialogs";
+import { about, type Entity, type Holder, KINDS, pageOf, ROUTES } from "../entity";
+import { NameField, NamePicker } from "../fields";
+import { Hint, known, NameLink, type Open, SectionButton } from "../parts";
+import { t } from "../texts";
+import { apply, submitting } from "../useChanges";
+import { PolicyComposer } from "./PolicyComposer";
+import { EditDocument } from "./PolicyEditor";
+import { pretty } from "./templates";
+
+interface Row {
+  name: string;
+  use: keyof typeof t.uses;
+}
+
+interface Props {
+  holder: Holder;
+  shown: { policies: string[]; inlinePolicies: string[]; boundary?: string };
+  open: Open;
+}
+
+const canHaveBoundary = (holder: Holder): holder is Entity<"user" | "role"> => holder.kind !== "group";
+
+async function inlineDocument(holder: Holder, name: string): Promise<object> {
+  return (await answer(admin.GET(`${ROUTES[holder.kind]}/inline-policies/{policy}`, about(holder, name)))).document;
+}
+
+/** The attached and inline policies of a user, group or role, and its permissions boundary. */
+export function Permissions({ holder, shown, open }: Props) {
+  const { may } = useSession();
+  const { account, kind } = holder;
+  const { noun } = KINDS[kind];
+  const rows: Row[] = [
+    ...shown.policies.map((name) => ({ name, use: "attached" as const })),
+    ...shown.inlinePolicies.map((name) => ({ name, use: "inline" as const })),
+    ...(shown.boundary ? [{ name: shown.boundary, use: "boundary" as const }] : []),
+  ];
+  const attaching = (close: () => void) => (
+    <AddDialog
+      title={t.attachPolicies}
+      kind="policy"
+      account={account}
+      change={(policy) => attach(holder, policy)}
+      onClose={close}
+    />
+  );
+  const writing = (close: () => void) => <AddInline holder={holder} taken={shown.inlinePolicies} onClose={close} />;
+  const openInline = (name: string) =>
+    inlineDocument(holder, name).then((stored) => {
+      open((close) =>
+        may(`Put${noun}Policy`) ? (
+          <EditDocument name={name} stored={stored} change={(text) => putInline(holder, name, text)} onClose={close} />
+        ) : (
+          <Dialog title={name} size="xl" onClose={close}>
+            <JsonEditor label={t.document} value={pretty(stored)} />
+          </Dialog>
+        ),
+      );
+    }, showFailure);
+  const nameCell = ({ name, use }: Row) =>
+    use === "inline" ? (
+      <Anchor component="button" type="button" maw="100%" onClick={() => openInline(name)}>
+        <Name>{name}</Name>
+      </Anchor>
+    ) : (
+      <NameLink to={pageOf({ kind: "policy", account, name })}>{name}</NameLink>
+    );
+  const menu = menuColumn<Row>(
+    (row) => row.name,
+    (row) => <Menu.Item onClick={() => takeAway(holder, row)}>{common.remove}</Menu.Item>,
+  );
+  const actions = (
+    <>
+      {may(`Attach${noun}Policy`) && <SectionButton onClick={() => open(attaching)}>{t.attachPolicies}</SectionButton>}
+      {may(`Put${noun}Policy`) && <SectionButton onClick={() => open(writing)}>{t.addInline}</SectionButton>}
+      {canHaveBoundary(holder) && may(`Put${KINDS[holder.kind].noun}PermissionsBoundary`) && (
+        <SectionButton onClick={() => open((close) => <SetBoundary holder={holder} onClose={close} />)}>
+          {t.setBoundary}
+        </SectionButton>
+      )}
+    </>
+  );
+  return (
+    <Section title={t.permissions} actions={actions}>
+      {rows.length === 0 ? (
+        <Hint>{kind === "user" ? t.noPoliciesOfUser : t.noPolicies}</Hint>
+      ) : (
+        <DataTable
+          label={t.permissions}
+          rows={known(rows)}
+          rowKey={(row) => `${row.use} ${row.name}`}
+          empty={null}
+          columns={[
+            { title: t.policy.one, cell: nameCell },
+            { title: t.type, width: 120, cell: (row) => t.uses[row.use] },
+            ...(may(`Detach${noun}Policy`) || may(`Delete${noun}Policy`) ? [menu] : []),
+          ]}
+        />
+      )}
+    </Section>
+  );
+}
+
+function takeAway(holder: Holder, { name, use }: Row) {
+  const done = t.takenAway(name, holder.name);
+  if (use === "attached") return apply(detach(holder, name), done, attach(holder, name));
+  if (use === "boundary" && canHaveBoundary(holder)) {
+    return apply(setBoundary(holder, ""), done, setBoundary(holder, name));
+  }
+  return act(async () => {
+    const document = JSON.stringify(await inlineDocument(holder, name));
+    await deleteInline(holder, name).run();
+    showDone(done, putInline(holder, name, document).run);
+  });
+}
+
+function AddInline({ holder, taken, onClose }: { holder: Holder; taken: string[]; onClose: () => void }) {
+  const [name, setName] = useState("");
+  const [document, setDocument] = useState("");
+  return (
+    <FormDialog
+      title={t.addInline}
+      size="xl"
+      submit={t.add}
+      onClose={onClose}
+      {...submitting(putInline(holder, name.trim(), document))}
+    >
+      <NameField value={name} onChange={setName} />
+      {taken.some((each) => each.toLowerCase() === name.trim().toLowerCase()) && <Hint>{t.replacesInline}</Hint>}
+      <PolicyComposer account={holder.account} value={document} onChange={setDocument} />
+    </FormDialog>
+  );
+}
+
+function SetBoundary({ holder, onClose }: { holder: Entity<"user" | "role">; onClose: () => void }) {
+  const [policy, setPolicy] = useState("");
+  return (
+    <FormDialog
+      title={t.setBoundary}
+      submit={common.save}
+      disabled={!policy.trim()}
+      onClose={onClose}
+      {...submitting(setBoundary(holder, policy.trim() || "POLICY"))}
+    >
+      <Hint>{t.boundaryPurpose}</Hint>
+      <NamePicker kind="policy" account={holder.account} required value={policy} onChange={setPolicy} />
+    </FormDialog>
+  );
+}

@@ -1,0 +1,72 @@
+import { Group, Input, Stack, Text } from "@mantine/core";
+import { useDebouncedValue } from "@mantine/hooks";
+import { useState } from "react";
+import { useAdmin } from "../../api/admin";
+import { FormDialog } from "../../ui/Dialog";
+import { causeOf } from "../../ui/Failure";
+import { JsonEditor } from "../../ui/JsonEditor";
+import { common } from "../../ui/texts";
+import { State } from "../../ui/values";
+import { t } from "../texts";
+import { type Change, submitting } from "../useChanges";
+import { pretty } from "./templates";
+
+interface Props {
+  /** Whether it is the trust policy of a role. */
+  trust?: boolean;
+  value: string;
+  onChange?: (value: string) => void;
+}
+
+/** Edits a policy. The server checks it whenever the typing pauses. */
+export function PolicyEditor({ trust = false, value, onChange }: Props) {
+  const label = trust ? t.trustPolicy : t.document;
+  const [document] = useDebouncedValue(value, 300);
+  const { data, error } = useAdmin(
+    "post",
+    "/v1/policies/check",
+    { body: { document, trust } },
+    { enabled: document.trim() !== "", gcTime: 0, placeholderData: (previous) => previous },
+  );
+  return (
+    <Stack gap={6}>
+      <Input.Label labelElement="div">{label}</Input.Label>
+      <JsonEditor label={label} value={value} onChange={onChange} />
+      <Group gap="xs" mih={22} role="status">
+        {data && value.trim() && (
+          <>
+            <State tone={data.valid ? "good" : "bad"}>{data.valid ? t.valid : t.invalid}</State>
+            <Text size="sm" flex="1 1 200px">
+              {data.fault}
+            </Text>
+          </>
+        )}
+        {error && <Text size="sm">{causeOf(error)}</Text>}
+      </Group>
+    </Stack>
+  );
+}
+
+interface EditProps {
+  name: string;
+  trust?: boolean;
+  stored: object;
+  change: (document: string) => Change;
+  onClose: () => void;
+}
+
+/** Replaces the document of a managed, inline or trust policy. */
+export function EditDocument({ name, trust, stored, change, onClose }: EditProps) {
+  const [document, setDocument] = useState(() => pretty(stored));
+  return (
+    <FormDialog
+      title={t.editTitle(name)}
+      size="xl"
+      submit={common.save}
+      onClose={onClose}
+      {...submitting(change(document))}
+    >
+      <PolicyEditor trust={trust} value={document} onChange={setDocument} />
+    </FormDialog>
+  );
+}

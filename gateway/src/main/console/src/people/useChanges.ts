@@ -1,0 +1,31 @@
+import { useState } from "react";
+import { act } from "../ui/notices";
+
+/** One call of the admin API, with the command that makes the same call. */
+export interface Change {
+  command: string;
+  run: () => Promise<unknown>;
+}
+
+/** The properties with which a `FormDialog` makes one change. */
+export const submitting = ({ command, run }: Change) => ({ command, onSubmit: run });
+
+/** Makes a change at once, and offers the opposite one as Undo. */
+export const apply = (change: Change, done: string, undo?: Change) => act(change.run, done, undo?.run);
+
+/**
+ * The properties with which a `FormDialog` makes several changes in order. After a failure, it continues with the change
+ * that failed. `isDone` tells which fields can no longer be edited.
+ */
+export function useChanges(wanted: (Change | false | "")[]) {
+  const [done, setDone] = useState<string[]>([]);
+  const changes = wanted.filter((change) => !!change);
+  const isDone = (change: Change) => done.includes(change.command);
+  const onSubmit = async () => {
+    for (const change of changes.filter((each) => !isDone(each))) {
+      await change.run();
+      setDone((earlier) => [...earlier, change.command]);
+    }
+  };
+  return { form: { command: changes.map((change) => change.command), onSubmit }, isDone };
+}

@@ -1,0 +1,60 @@
+import { Alert } from "@mantine/core";
+import { TriangleAlert } from "lucide-react";
+import { useAdmin } from "../api/admin";
+import { AccountTable, CreateAccount } from "../people/accounts/Accounts";
+import { Usage } from "../people/accounts/Usage";
+import { ActionsMenu, SectionButton } from "../people/parts";
+import { t as people } from "../people/texts";
+import { LevelProfile } from "../profiles/LevelProfile";
+import { useSession } from "../session/useSession";
+import { useDialog } from "../ui/Dialog";
+import { Loaded } from "../ui/Loaded";
+import { Page, Section } from "../ui/Page";
+import { useParameter } from "../ui/useParameter";
+import { Administrators } from "./Administrators";
+import { TenantItems } from "./TenantItems";
+import { t } from "./texts";
+
+export function TenantPage() {
+  const { may } = useSession();
+  const [tenant] = useParameter("name");
+  const [dialog, open] = useDialog();
+  const query = useAdmin("get", "/v1/tenants/{tenant}", { params: { path: { tenant } } });
+  const actions = query.data && may("DeleteTenant") && (
+    <ActionsMenu>
+      <TenantItems tenant={query.data} open={open} next="/tenants" />
+    </ActionsMenu>
+  );
+  const createAccount = may("CreateAccount") && (
+    <SectionButton onClick={() => open((close) => <CreateAccount tenant={tenant} onClose={close} />)}>
+      {people.createAccount}
+    </SectionButton>
+  );
+  return (
+    <Page
+      title={tenant}
+      description={query.data?.description}
+      parent={{ title: t.tenants, to: "/tenants" }}
+      actions={actions}
+    >
+      <Loaded query={query} height={320}>
+        {({ enabled }) => (
+          <>
+            {!enabled && (
+              <Alert color="yellow" icon={<TriangleAlert />} title={t.suspended}>
+                {t.suspension}
+              </Alert>
+            )}
+            <Administrators tenant={tenant} open={open} />
+            <Section title={people.accounts} actions={createAccount}>
+              <AccountTable tenant={tenant} open={open} />
+            </Section>
+            <Usage of={{ tenant }} />
+            <LevelProfile level={{ kind: "tenant", name: tenant }} />
+          </>
+        )}
+      </Loaded>
+      {dialog}
+    </Page>
+  );
+}

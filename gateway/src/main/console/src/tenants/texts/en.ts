@@ -1,0 +1,28 @@
+export const en = {
+  tenants: "Tenants",
+  purpose: "A tenant is a set of accounts with its own administrators, who see nothing outside it.",
+  none: "No tenants yet",
+  noneText: "Create one for each customer or department that manages its own users.",
+  create: "Create tenant",
+  handOver: "Also create its first account and administrator",
+  active: "Active",
+  suspended: "Suspended",
+  suspend: "Suspend",
+  resume: "Resume",
+  suspension:
+    "All keys and sessions of this tenant are refused, and its buckets are closed to everybody. Nothing was deleted.",
+  nowSuspended: (name: string) =>
+    `${name} is suspended. Its keys are refused, and its buckets are closed to everybody.`,
+  nowResumed: (name: string) => `${name} is active again.`,
+  deletion: "The tenant and its settings are deleted. Its accounts must first be deleted or moved to another tenant.",
+  administrators: "Administrators",
+  noAdministrators: "No administrators yet",
+  createAdministrator: "Create administrator",
+  administratorName: "Administrator's user name",
+  needsAccount: "An administrator is a user of one of the tenant's accounts. Create an account first.",
+  withBuckets: "Allow access to the account's files",
+  withBucketsEffect: "Attaches AmazonS3FullAccess. The role alone gives no access to files.",
+  administratorReady: (account: string, user: string) => `${user} can now sign in with the account ${account}.`,
+  revokeRole: "Revoke role",
+  roleRevoked: (user: string) => `${user} is no longer an administrator.`,
+};

@@ -1,0 +1,28 @@
+import type { en } from "./en";
+
+export const ko: typeof en = {
+  tenants: "테넌트",
+  purpose: "테넌트는 자체 관리자가 있는 계정 묶음이며, 관리자는 그 밖의 것을 볼 수 없습니다.",
+  none: "아직 테넌트가 없습니다",
+  noneText: "사용자를 직접 관리하는 고객이나 부서마다 하나씩 만드세요.",
+  create: "테넌트 만들기",
+  handOver: "첫 계정과 관리자도 만들기",
+  active: "활성",
+  suspended: "정지됨",
+  suspend: "정지",
+  resume: "재개",
+  suspension: "이 테넌트의 모든 키와 세션이 거부되며 버킷에 아무도 접근할 수 없습니다. 삭제된 것은 없습니다.",
+  nowSuspended: (name) => `${name}을(를) 정지했습니다. 키가 거부되고 버킷에 아무도 접근할 수 없습니다.`,
+  nowResumed: (name) => `${name}을(를) 재개했습니다.`,
+  deletion: "테넌트와 설정이 삭제됩니다. 먼저 계정을 삭제하거나 다른 테넌트로 옮겨야 합니다.",
+  administrators: "관리자",
+  noAdministrators: "아직 관리자가 없습니다",
+  createAdministrator: "관리자 만들기",
+  administratorName: "관리자 사용자 이름",
+  needsAccount: "관리자는 테넌트 계정의 사용자입니다. 먼저 계정을 만드세요.",
+  withBuckets: "계정의 파일 접근 허용",
+  withBucketsEffect: "AmazonS3FullAccess를 연결합니다. 역할만으로는 파일에 접근할 수 없습니다.",
+  administratorReady: (account, user) => `이제 ${user}이(가) ${account} 계정으로 로그인할 수 있습니다.`,
+  revokeRole: "역할 해제",
+  roleRevoked: (user) => `${user}은(는) 더 이상 관리자가 아닙니다.`,
+};

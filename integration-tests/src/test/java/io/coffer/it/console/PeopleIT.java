@@ -1,0 +1,190 @@
+package io.coffer.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import io.coffer.common.suite.Suite;
+import io.coffer.it.store.Store;
+import io.coffer.it.store.StoreExtension;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tenants, people, policies and profiles in the console. */
+@ExtendWith(StoreExtension.class)
+@Tag(Suite.CONSOLE)
+@Tag(Suite.CI)
+final class PeopleIT {
+    private static final String MARKUP = "<img src=x onerror=\"throw 1\"><b>bold</b>";
+    private static final String PASSWORD = "the password of the dean";
+
+    @AutoClose
+    static final Chromium CHROMIUM = new Chromium();
+
+    private final Store store;
+
+    PeopleIT(Store store) {
+        this.store = store;
+    }
+
+    @Test
+    void aNewTenantsAdministratorGivesAUserOneFolder() {
+        String campus = store.freshName();
+        String other = store.freshName();
+        call("POST", "tenants", "{'name':'%s'}".formatted(other));
+        call("POST", "accounts", "{'name':'%s','tenant':'%s'}".formatted(other, other));
+        handOver(campus);
+        try (Store office = withKey("{'account':'%s'}".formatted(campus));
+                Console dean = CHROMIUM.open(store.adminEndpoint()).go("/tenants")) {
+            String bucket = office.newBucket();
+            office.s3().putObject(put -> put.bucket(bucket).key("public/plan"), RequestBody.fromString("open"));
+            office.s3().putObject(put -> put.bucket(bucket).key("private/plan"), RequestBody.fromString("secret"));
+            dean.page().getByRole(AriaRole.RADIOGROUP).getByText("Password").click();
+            dean.field("Account").fill(campus);
+            dean.field("User").fill("dean");
+            dean.field("Password").fill(PASSWORD);
+            dean.button("Sign in").click();
+
+            seesOnlyItsTenant(dean, campus, other);
+            createsPolicyGroupAndUser(dean, bucket);
+            dean.link("Check access").click();
+            dean.field("Resource").fill(bucket + "/private/plan");
+            dean.button("Check").click();
+            assertThat(dean.page().getByRole(AriaRole.ALERT)).containsText("no identity policy");
+            dean.assertAccessible();
+            dean.field("Resource").fill(bucket + "/public/plan");
+            dean.button("Check").click();
+            assertThat(dean.find(AriaRole.ALERT, "Allowed")).containsText("read-public");
+
+            try (Store ann = withKey("{'account':'%s','user':'ann'}".formatted(campus))) {
+                assertThat(ann.s3().getObjectAsBytes(get -> get.bucket(bucket).key("public/plan")).asUtf8String())
+                        .isEqualTo("open");
+                assertThat(ann.s3().listObjectsV2(list -> list.bucket(bucket).prefix("public/")).keyCount())
+                        .isOne();
+                assertThatThrownBy(() -> ann.s3().getObjectAsBytes(get -> get.bucket(bucket).key("private/plan")))
+                        .isInstanceOfSatisfying(S3Exception.class, e -> assertThat(e.statusCode()).isEqualTo(403));
+            }
+        }
+    }
+
+    private void handOver(String tenant) {
+        try (Console operator = CHROMIUM.signedIn(store).go("/tenants")) {
+            operator.button("Create tenant").click();
+            operator.field("Name").fill(tenant);
+            operator.field("Description").fill(MARKUP);
+            operator.field("Administrator's user name").fill("dean?");
+            operator.field("Password").fill(PASSWORD);
+            operator.button("Create").click();
+            assertThat(operator.text("A name has 1 to 128 letters")).isVisible();
+            operator.assertAccessible();
+            // The tenant and its account exist now, and the form continues with the user.
+            operator.field("Administrator's user name").fill("dean");
+            operator.button("Create").click();
+            assertThat(operator.link("dean")).isVisible();
+            assertThat(operator.text(MARKUP)).isVisible();
+            operator.assertAccessible();
+        }
+    }
+
+    private static void seesOnlyItsTenant(Console dean, String own, String other) {
+        assertThat(dean.link(own)).isVisible();
+        assertThat(dean.text(other)).hasCount(0);
+        assertThat(dean.link("Hardware")).hasCount(0);
+        assertThat(dean.button("Create tenant")).hasCount(0);
+        dean.go("/people?account=" + other);
+        assertThat(dean.text("NoSuchAccount")).isVisible();
+        dean.go("/people/accounts");
+        assertThat(dean.row(own)).isVisible();
+        assertThat(dean.page().locator("tbody tr")).hasCount(1);
+    }
+
+    private static void createsPolicyGroupAndUser(Console dean, String bucket) {
+        dean.link("Policies").click();
+        dean.button("Create policy").click();
+        dean.field("Name").fill("read-public");
+        dean.field("Document").fill("{\"Statement\":{\"Effect\":\"Permit\",\"Action\":\"s3:*\",\"Resource\":\"*\"}}");
+        assertThat(dean.find(AriaRole.STATUS, "")).containsText("Permit");
+        dean.assertAccessible();
+        pick(dean, "Template", "Read one folder");
+        dean.field("Folder").fill("public/");
+        dean.field("Bucket").fill(bucket);
+        dean.field("Name").focus();
+        assertThat(dean.find(AriaRole.STATUS, "")).hasText("Valid");
+        dean.button("Create").click();
+        assertThat(dean.find(AriaRole.HEADING, "read-public")).isVisible();
+
+        dean.go("/people/groups").button("Create group").click();
+        dean.field("Name").fill("staff");
+        pick(dean, "Policies", "read-public");
+        dean.button("Create").click();
+        assertThat(dean.link("read-public")).isVisible();
+
+        dean.go("/people").button("Create user").click();
+        dean.field("Name").fill("ann");
+        dean.field("Description").fill(MARKUP);
+        pick(dean, "Groups", "staff");
+        dean.button("Create").click();
+        assertThat(dean.link("staff")).isVisible();
+        assertThat(dean.text(MARKUP)).isVisible();
+        dean.assertAccessible();
+    }
+
+    @Test
+    void aProfileSettingTakesEffectAndIsReset() {
+        try (Store customer = store.newAccount();
+                Console console = CHROMIUM.signedIn(store).go("/people/account?account=" + customer.accountId())) {
+            String bucket = customer.newBucket();
+            customer.s3().putObject(put -> put.bucket(bucket).key("k"), RequestBody.fromString("text"));
+            console.field("Find a setting").fill("s3.access-mode");
+            console.choose("s3.access-mode", "Edit");
+            console.field("Value").selectOption("write-only");
+            console.button("Save").click();
+            assertThat(console.row("s3.access-mode")).containsText("the account");
+            console.assertAccessible();
+            await().until(() -> customer.request("GET", "/" + bucket + "/k").send().status() == 403);
+
+            console.choose("s3.access-mode", "Reset");
+            assertThat(console.row("s3.access-mode")).containsText("the default");
+            await().until(() -> customer.request("GET", "/" + bucket + "/k").send().status() == 200);
+        }
+    }
+
+    /** A browser would turn {@code users/../disable} into the route that disables the account. */
+    @Test
+    void aUserNamedLikeAParentFolderDoesNotStandForItsAccount() {
+        String account = store.freshName();
+        call("POST", "accounts", "{'name':'%s'}".formatted(account));
+        call("POST", "accounts/" + account + "/users", "{'name':'..'}");
+        try (Console console = CHROMIUM.signedIn(store).go("/people?account=" + account)) {
+            console.choose("..", "Disable");
+            assertThat(console.text("A browser cannot address")).isVisible();
+        }
+        assertThat(call("GET", "accounts/" + account, "").get("enabled").asBoolean()).isTrue();
+    }
+
+    private static void pick(Console console, String field, String option) {
+        console.field(field).click();
+        console.page().getByRole(AriaRole.OPTION, new Page.GetByRoleOptions().setName(option).setExact(true)).click();
+    }
+
+    private Store withKey(String owner) {
+        JsonNode key = call("POST", "keys", owner);
+        return new Store(store.endpoint(), store.adminEndpoint(), key.get("accessKey").asString(), key.get("secretKey").asString());
+    }
+
+    /** @param body with apostrophes for quotes */
+    private JsonNode call(String method, String path, String body) {
+        var response = store.admin(method, "/v1/" + path).header("Content-Type", "application/json").body(body.replace('\'', '"')).send();
+        assertThat(response.status()).as(response.text()).isEqualTo(200);
+        return JsonMapper.shared().readTree(response.text());
+    }
+}
