@@ -51,7 +51,7 @@ export function ChooseProfile({ level, current, make, onClose }: Props & { curre
         {({ items }) => (
           <Select
             label={t.profile}
-            description={t.settingsStay}
+            description={t.takesEffect}
             allowDeselect={false}
             data={[...new Set(["", current, ...items.map((profile) => profile.name)])].map((value) => ({
               value,

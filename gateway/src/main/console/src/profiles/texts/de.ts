@@ -17,7 +17,7 @@ export const de: typeof en = {
   },
   chooseProfile: "Profil wählen",
   noProfile: "Kein Profil",
-  settingsStay: "Die Änderung erreicht alle Gateways binnen zwei Sekunden.",
+  takesEffect: "Die Änderung erreicht alle Gateways binnen zwei Sekunden.",
   opensData: "Dies öffnet vorhandene Daten",
   opensToUsers: "Jeder Benutzer erhält vollen Zugriff auf die Buckets seines Kontos.",
   opensToEveryone: "Jeder kann die Dateien von den Auslieferungshosts der Buckets herunterladen.",

@@ -16,7 +16,7 @@ export const ko: typeof en = {
   },
   chooseProfile: "프로필 선택",
   noProfile: "프로필 없음",
-  settingsStay: "변경 사항은 2초 안에 모든 게이트웨이에 적용됩니다.",
+  takesEffect: "변경 사항은 2초 안에 모든 게이트웨이에 적용됩니다.",
   opensData: "기존 데이터가 공개됩니다",
   opensToUsers: "모든 사용자가 자기 계정의 버킷에 대한 전체 권한을 얻습니다.",
   opensToEveryone: "누구나 버킷의 전송 호스트에서 파일을 다운로드할 수 있습니다.",

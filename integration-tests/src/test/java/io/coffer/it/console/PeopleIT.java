@@ -51,7 +51,7 @@ final class PeopleIT {
             dean.page().getByRole(AriaRole.RADIOGROUP).getByText("Password").click();
             dean.field("Account").fill(campus);
             dean.field("User").fill("dean");
-            dean.field("Password").fill(PASSWORD);
+            dean.page().locator("input[type=password]").fill(PASSWORD);
             dean.button("Sign in").click();
 
             seesOnlyItsTenant(dean, campus, other);
