@@ -66,12 +66,19 @@ final class PeopleIT {
             assertThat(dean.find(AriaRole.ALERT, "Allowed")).containsText("read-public");
 
             try (Store ann = withKey("{'account':'%s','user':'ann'}".formatted(campus))) {
-                assertThat(ann.s3().getObjectAsBytes(get -> get.bucket(bucket).key("public/plan")).asUtf8String())
+                assertThat(ann.s3()
+                                .getObjectAsBytes(get -> get.bucket(bucket).key("public/plan"))
+                                .asUtf8String())
                         .isEqualTo("open");
-                assertThat(ann.s3().listObjectsV2(list -> list.bucket(bucket).prefix("public/")).keyCount())
+                assertThat(ann.s3()
+                                .listObjectsV2(list -> list.bucket(bucket).prefix("public/"))
+                                .keyCount())
                         .isOne();
-                assertThatThrownBy(() -> ann.s3().getObjectAsBytes(get -> get.bucket(bucket).key("private/plan")))
-                        .isInstanceOfSatisfying(S3Exception.class, e -> assertThat(e.statusCode()).isEqualTo(403));
+                assertThatThrownBy(() -> ann.s3()
+                                .getObjectAsBytes(get -> get.bucket(bucket).key("private/plan")))
+                        .isInstanceOfSatisfying(
+                                S3Exception.class,
+                                e -> assertThat(e.statusCode()).isEqualTo(403));
             }
         }
     }
@@ -150,11 +157,13 @@ final class PeopleIT {
             console.button("Save").click();
             assertThat(console.row("s3.access-mode")).containsText("the account");
             console.assertAccessible();
-            await().until(() -> customer.request("GET", "/" + bucket + "/k").send().status() == 403);
+            await().until(() ->
+                    customer.request("GET", "/" + bucket + "/k").send().status() == 403);
 
             console.choose("s3.access-mode", "Reset");
             assertThat(console.row("s3.access-mode")).containsText("the default");
-            await().until(() -> customer.request("GET", "/" + bucket + "/k").send().status() == 200);
+            await().until(() ->
+                    customer.request("GET", "/" + bucket + "/k").send().status() == 200);
         }
     }
 
@@ -168,22 +177,34 @@ final class PeopleIT {
             console.choose("..", "Disable");
             assertThat(console.text("A browser cannot address")).isVisible();
         }
-        assertThat(call("GET", "accounts/" + account, "").get("enabled").asBoolean()).isTrue();
+        assertThat(call("GET", "accounts/" + account, "").get("enabled").asBoolean())
+                .isTrue();
     }
 
     private static void pick(Console console, String field, String option) {
         console.field(field).click();
-        console.page().getByRole(AriaRole.OPTION, new Page.GetByRoleOptions().setName(option).setExact(true)).click();
+        console.page()
+                .getByRole(
+                        AriaRole.OPTION,
+                        new Page.GetByRoleOptions().setName(option).setExact(true))
+                .click();
     }
 
     private Store withKey(String owner) {
         JsonNode key = call("POST", "keys", owner);
-        return new Store(store.endpoint(), store.adminEndpoint(), key.get("accessKey").asString(), key.get("secretKey").asString());
+        return new Store(
+                store.endpoint(),
+                store.adminEndpoint(),
+                key.get("accessKey").asString(),
+                key.get("secretKey").asString());
     }
 
     /** @param body with apostrophes for quotes */
     private JsonNode call(String method, String path, String body) {
-        var response = store.admin(method, "/v1/" + path).header("Content-Type", "application/json").body(body.replace('\'', '"')).send();
+        var response = store.admin(method, "/v1/" + path)
+                .header("Content-Type", "application/json")
+                .body(body.replace('\'', '"'))
+                .send();
         assertThat(response.status()).as(response.text()).isEqualTo(200);
         return JsonMapper.shared().readTree(response.text());
     }
