@@ -46,7 +46,11 @@ export function ConfirmItem({ open, label, title, text, change, done, confirmWit
       <Text size="sm">{text}</Text>
     </FormDialog>
   );
-  return <Menu.Item color={label === common.delete ? "red" : undefined} onClick={() => open(dialog)}>{label}</Menu.Item>;
+  return (
+    <Menu.Item color={label === common.delete ? "red" : undefined} onClick={() => open(dialog)}>
+      {label}
+    </Menu.Item>
+  );
 }
 
 export function DeleteItem({ entity, open, next }: { entity: Entity; open: Open; next?: string }) {
