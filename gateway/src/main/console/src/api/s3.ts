@@ -26,6 +26,11 @@ export function s3Url({ bucket = "", key, query }: S3Target): string {
   return `${base}s3/${encodeURIComponent(bucket)}${parameters.length ? "?" : ""}${parameters.join("&")}`;
 }
 
+/** Browsers add Cache-Control to a conditional request unless it has that header, and S3 would store it with the file. */
+export function s3Headers(given: Record<string, string> = {}): Record<string, string> {
+  return { ...SESSION_HEADER, "cache-control": "", ...given };
+}
+
 export function contentMd5(digest: Uint8Array): string {
   return btoa(String.fromCharCode(...digest));
 }
@@ -46,7 +51,7 @@ export function s3Refusal(status: number, body: string, requestId: string | null
 
 /** Calls S3 as the signed-in person. A refusal is thrown as a {@link Refusal}. */
 export async function s3(call: S3Call): Promise<Response> {
-  const headers = new Headers({ ...SESSION_HEADER, ...call.headers });
+  const headers = new Headers(s3Headers(call.headers));
   const body = call.body === undefined ? undefined : new TextEncoder().encode(call.body);
   if (body) headers.set("Content-MD5", contentMd5(md5(body)));
   const response = await send(new Request(s3Url(call), { method: call.method, headers, body, signal: call.signal }));

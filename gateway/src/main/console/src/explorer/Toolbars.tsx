@@ -1,4 +1,4 @@
-import { ActionIcon, Button, CloseButton, Group, Menu, Switch, Text, TextInput, Tooltip } from "@mantine/core";
+import { ActionIcon, Box, Button, CloseButton, Group, Menu, Switch, Text, TextInput, Tooltip } from "@mantine/core";
 import {
   ArchiveRestore,
   ArrowDownWideNarrow,
@@ -98,8 +98,13 @@ export function SelectionBar({ selection, actions }: { selection: Selection; act
         {t.selected(selection.entries.length)}
       </Text>
       {actions.for(selection.entries).map(({ label, icon: Icon, run }) => (
-        <Button key={label} size="xs" variant="default" leftSection={<Icon />} onClick={run}>
-          {label}
+        <Button key={label} size="xs" px="xs" variant="default" aria-label={label} onClick={run}>
+          <span className="with-icon">
+            <Icon />
+            <Box component="span" visibleFrom="sm">
+              {label}
+            </Box>
+          </span>
         </Button>
       ))}
     </Group>

@@ -13,13 +13,14 @@ export function asFolder(path: string): string {
   return path === "" || path.endsWith("/") ? path : `${path}/`;
 }
 
-const CONTROL_PICTURES = 0x2400;
+const ESCAPES: Record<string, string> = { "\n": "\\n", "\r": "\\r", "\t": "\\t" };
 
-/** Gives symbols to control characters and to spaces at the ends of a name, so that different names look different. */
+/** Spells out control characters, and marks spaces at the ends of a name, so that different names look different. */
 export function visible(name: string): string {
   return name
-    .replace(/[\p{Cc}\p{Bidi_Control}]/gu, (character) =>
-      character < " " ? String.fromCharCode(CONTROL_PICTURES + character.charCodeAt(0)) : "\ufffd",
+    .replace(
+      /[\p{Cc}\p{Bidi_Control}]/gu,
+      (character) => ESCAPES[character] ?? `\\u{${character.charCodeAt(0).toString(16)}}`,
     )
     .replace(/^ +| +(?=\/?$)/g, (spaces) => "␣".repeat(spaces.length));
 }

@@ -1,5 +1,5 @@
 import { Menu } from "@mantine/core";
-import { ArchiveRestore, Copy, Download, FolderInput, Link, type LucideIcon, Trash2, X } from "lucide-react";
+import { ArchiveRestore, Copy, Download, FolderInput, Link, type LucideIcon, Shredder, Trash2 } from "lucide-react";
 import { ShareDialog } from "../sharing/ShareDialog";
 import { useDialog } from "../ui/Dialog";
 import { showFailure } from "../ui/notices";
@@ -102,7 +102,7 @@ export function useActions({ bucket, prefix, withDeleted, onRemoved }: Options) 
       offer(present.length, common.copy, Copy, () => transfer(present, false)),
       offer(restorable.length, t.restore, ArchiveRestore, () => restore(restorable)),
       offer(present.length, common.delete, Trash2, () => remove(present), true),
-      offer(withDeleted, t.deletePermanently, X, () => purge(entries), true),
+      offer(withDeleted, t.deletePermanently, Shredder, () => purge(entries), true),
     ].flat();
   };
 

@@ -1,6 +1,6 @@
 import { untilSignedIn } from "../api/expiry";
-import { isRefusal, SESSION_HEADER } from "../api/http";
-import { permissionFor, s3Refusal, s3Url } from "../api/s3";
+import { isRefusal } from "../api/http";
+import { permissionFor, s3Headers, s3Refusal, s3Url } from "../api/s3";
 import { parseXml } from "../api/xml";
 import { bytes } from "../language/format";
 import { t } from "./texts";
@@ -86,7 +86,7 @@ async function attempt(upload: Upload, call: Call, signal: AbortSignal): Promise
   const { method, query, headers, body } = call;
   const xhr = new XMLHttpRequest();
   xhr.open(method, s3Url({ bucket: upload.batch.bucket, key: upload.key, query }));
-  for (const header of Object.entries({ ...SESSION_HEADER, ...headers })) xhr.setRequestHeader(...header);
+  for (const header of Object.entries(s3Headers(headers))) xhr.setRequestHeader(...header);
 
   const abort = () => xhr.abort();
   let watchdog = setTimeout(abort, STALL_MILLIS);

@@ -10,6 +10,7 @@ import { FormDialog } from "../../ui/Dialog";
 import { Loaded } from "../../ui/Loaded";
 import { act, showFailure } from "../../ui/notices";
 import { common } from "../../ui/texts";
+import { Name } from "../../ui/values";
 import { copyFile } from "../store/copying";
 import { deleteOne } from "../store/deleting";
 import { downloadFile } from "../store/downloads";
@@ -68,9 +69,9 @@ function Row({ place, version, open }: Omit<PartProps, "file"> & { version: Vers
     <Group gap="xs" wrap="nowrap">
       <Text component="div" size="sm" flex={1} className="wraps">
         {time}
-        <Text size="xs" c="dimmed">
-          {version.deleted ? t.deleteMarker : bytes(version.size)} · {version.versionId}
-        </Text>
+        <Group gap={4} wrap="nowrap" fz="xs" c="dimmed" style={{ whiteSpace: "nowrap" }}>
+          {version.deleted ? t.deleteMarker : bytes(version.size)} · <Name>{version.versionId}</Name>
+        </Group>
       </Text>
       {version.latest && (
         <Badge variant="light" color="gray" flex="none">

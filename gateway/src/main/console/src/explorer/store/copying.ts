@@ -133,9 +133,14 @@ export async function transferFile(transfer: Transfer, file: Entry, job?: Job) {
   const to = { bucket: transfer.toBucket, key: newKey(transfer, file.key) };
   const options = { overwrite: transfer.overwrite, job };
   if (hitsSource(transfer, to.key)) throw new Error(t.intoItself);
-  const removeSource = (etag: string) => transfer.move && deleteOne(from.bucket, from, { "If-Match": etag });
+  const removeSource = ({ etag, modified }: Head) =>
+    transfer.move &&
+    deleteOne(from.bucket, from, {
+      "If-Match": etag,
+      "x-amz-if-match-last-modified-time": new Date(modified).toUTCString(),
+    });
   // The top of a bucket needs no marker, and a folder that exists needs no second one.
-  if (to.key === "" && isFolderMarker(file)) return void (await removeSource((await head(from)).etag));
+  if (to.key === "" && isFolderMarker(file)) return void (await removeSource(await head(from)));
   let source: Head;
   try {
     if (transfer.move && from.bucket === to.bucket && (await rename(from, to, options))) return;
@@ -147,7 +152,7 @@ export async function transferFile(transfer: Transfer, file: Entry, job?: Job) {
     source = await head(from);
     if (source.size > 0) throw new Error(t.targetExists);
   }
-  await removeSource(source.etag);
+  await removeSource(source);
 }
 
 function exists(place: Place): Promise<boolean> {

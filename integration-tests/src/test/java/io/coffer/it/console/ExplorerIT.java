@@ -16,8 +16,10 @@ import io.coffer.it.store.StoreExtension;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
@@ -51,17 +53,26 @@ class ExplorerIT {
 
     @Test
     void theNewestFileOfALargeFolderIsFoundAndOpeningItCostsOneListing() {
-        IntStream.range(0, 2100).parallel().forEach(number -> put("large/%04d".formatted(number), ""));
+        try (ForkJoinPool writers = new ForkJoinPool(16)) {
+            writers.submit(() -> IntStream.range(0, 2100).parallel().forEach(n -> put("large/%04d".formatted(n), "")))
+                    .join();
+        }
         put("small/one", "");
-        put("large/today", "the newest");
+        // Listings give whole seconds.
+        do {
+            put("large/today", "the newest");
+        } while (!modified("large/today").isAfter(modified("small/one")));
         try (Console console = CHROMIUM.signedIn(store).go("/buckets/" + bucket)) {
             List<String> small = listingsOfOpening(console, "small/", "one");
             console.link(bucket).click();
             List<String> large = listingsOfOpening(console, "large/", "0000");
             assertThat(large).hasSize(1).isEqualTo(small);
 
+            console.page().keyboard().press("End");
+            assertThat(console.text("2,000 shown")).isVisible();
+            console.page().keyboard().press("Home");
             console.button("Sort by size").click();
-            assertThat(console.text("Only the first 1,000 names are sorted")).isVisible();
+            assertThat(console.text("Only the first 2,000 names are sorted")).isVisible();
             console.button("Sort by date modified").click();
             console.button("Scan the whole folder").click();
             assertThat(console.text("Sorted all 2,101 files")).isVisible();
@@ -106,14 +117,19 @@ class ExplorerIT {
             Download file = console.page().waitForDownload(console.button("Download")::click);
             assertThat(file.suggestedFilename()).isEqualTo(odd);
             assertThat(file.path()).hasContent("half");
+            assertThat(store.s3()
+                            .headObject(head -> head.bucket(bucket).key("про/" + odd))
+                            .cacheControl())
+                    .isNull();
 
             for (String key : List.of("про/a/../b", "про//", "про/space ", "про/bell\7\r\n")) {
                 store.request("PUT", "/" + bucket + "/" + encoded(key))
+                        .header("Content-Type", "text/plain")
                         .body("odd")
                         .send();
             }
             console.button("Refresh").click();
-            console.link("bell␇␍␊").click();
+            console.link("bell\\u{7}\\r\\n").click();
             assertThat(console.find(AriaRole.REGION, "Preview")).hasText("odd");
             console.link(bucket).click();
             Download archive = console.page().waitForDownload(() -> console.choose("про/", "Download as ZIP"));
@@ -150,7 +166,7 @@ class ExplorerIT {
             console.choose("old/", "Rename or move");
             console.field("Bucket").fill(other);
             console.button("Move").click();
-            assertThat(console.link("old/")).isHidden();
+            assertThat(console.page().locator("tbody a")).hasText(new String[] {"new/"});
             assertThat(keys()).containsExactly("new/a", "new/b");
             assertThat(store.request("GET", "/" + other + "/old/b").send().text())
                     .isEqualTo("2");
@@ -316,6 +332,10 @@ class ExplorerIT {
 
     private void put(String key, String content, String type) {
         store.s3().putObject(put -> put.bucket(bucket).key(key).contentType(type), RequestBody.fromString(content));
+    }
+
+    private Instant modified(String key) {
+        return store.s3().headObject(head -> head.bucket(bucket).key(key)).lastModified();
     }
 
     private String content(String key) {
