@@ -1,6 +1,7 @@
 import { Alert, Button, Group, Menu, Text } from "@mantine/core";
 import { File, Folder, Link2, Link2Off, TriangleAlert } from "lucide-react";
 import { admin, answer, type Schema, useAdmin } from "../api/admin";
+import { isRefusal } from "../api/http";
 import { usePages } from "../api/queries";
 import { useBucket } from "../buckets/useBucket";
 import { shell } from "../ui/Command";
@@ -45,8 +46,14 @@ const columns: Column<ShownLink>[] = [
 /** The newest come first. A bucket has at most a thousand links, which fit into one page. */
 async function listLinks(bucket: string, after: string | undefined, signal: AbortSignal) {
   const params = { path: { bucket }, query: { after, limit: 1000 } };
+  try {
   const { items, next } = await answer(admin.GET("/v1/buckets/{bucket}/delivery/links", { params, signal }));
   return { items: items.toSorted((one, other) => Date.parse(other.created) - Date.parse(one.created)), next };
+} catch (error) {
+// A person who may see only their own links is refused while they have none.
+if (isRefusal(error, "AccessDenied")) return { items: [], next: null };
+throw error;
+}
 }
 
 /** The tab with a bucket's links. */
@@ -54,7 +61,7 @@ export default function Sharing() {
   const bucket = useBucket();
   const [dialog, open] = useDialog();
   const links = usePages(["links", bucket], (after, signal) => listLinks(bucket, after, signal));
-  const { data: delivery } = useAdmin("get", "/v1/buckets/{bucket}/delivery", { params: { path: { bucket } } });
+  const { data: delivery, error } = useAdmin("get", "/v1/buckets/{bucket}/delivery", { params: { path: { bucket } } });
   const menu = menuColumn(nameOf, (link: ShownLink) => (
     <Menu.Item
       color="red"
@@ -68,7 +75,7 @@ export default function Sharing() {
     <>
       <Group justify="space-between" gap="sm">
         <Text size="sm" c="dimmed" flex="1 1 260px" className="wraps">
-          {delivery?.effectivePolicy === "public" ? `${t.isPublic} ${delivery.address}` : t.linksText}
+          {delivery?.effectivePolicy === "public" ? `${t.isPublic} ${delivery.address}` : t.linksText}{" "}{isRefusal(error, "AccessDenied") && t.onlyOwn}
         </Text>
         <Button
           variant="default"

@@ -37,6 +37,7 @@ export const de: typeof en = {
     "Er enthält eine Loopback-Adresse. Für andere Computer macht der Betreiber s3.address erreichbar und setzt admin.console.s3-url, oder er richtet einen Auslieferungshost ein.",
   links: "Links",
   linksText: "Links öffnen Dateien und Ordner ohne Anmeldung, bis sie ablaufen oder widerrufen werden.",
+  onlyOwn: "Sie sehen nur Ihre eigenen Links.",
   linksAreOff: "Diese Links funktionieren nicht, weil die Auslieferung des Buckets ausgeschaltet ist.",
   noLinks: "Keine Links",
   noLinksText: "Wählen Sie bei einer Datei oder einem Ordner „Teilen“, um einen Link zu erstellen.",

@@ -29,6 +29,7 @@ export const en = {
     "It names a loopback address. For other computers, the operator makes s3.address reachable and sets admin.console.s3-url, or configures a delivery host.",
   links: "Links",
   linksText: "Links open files and folders without a sign-in, until they expire or are revoked.",
+  onlyOwn: "You see only your own links.",
   linksAreOff: "These links do not work, because the bucket's delivery is off.",
   noLinks: "No links",
   noLinksText: "Choose Share on a file or folder to create one.",

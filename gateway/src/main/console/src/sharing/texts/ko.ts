@@ -31,6 +31,7 @@ export const ko: typeof en = {
     "루프백 주소가 들어 있습니다. 다른 컴퓨터에서 열려면 운영자가 s3.address를 접근 가능한 주소로 바꾸고 admin.console.s3-url을 설정하거나 배포 호스트를 구성해야 합니다.",
   links: "링크",
   linksText: "링크는 만료되거나 해지될 때까지 로그인 없이 파일과 폴더를 열어 줍니다.",
+  onlyOwn: "본인이 만든 링크만 표시됩니다.",
   linksAreOff: "버킷의 배포가 꺼져 있어 이 링크들은 작동하지 않습니다.",
   noLinks: "링크 없음",
   noLinksText: "파일이나 폴더에서 공유를 선택해 링크를 만드세요.",

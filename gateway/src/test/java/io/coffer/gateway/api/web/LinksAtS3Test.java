@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.gateway.api.s3.FakeExchange;
+import io.coffer.gateway.core.http.HttpServer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 final class LinksAtS3Test extends DeliveryFixture {
     private static final String POLICY = "Content-Security-Policy";
@@ -51,6 +56,25 @@ final class LinksAtS3Test extends DeliveryFixture {
                 says(open("/~link/" + bucket), 403, "The link is unknown");
             }
         }
+    }
+
+    @Test
+    void aBucketWithoutADeliveryHostGetsLinksToTheS3Address() {
+        first.servesS3At(new HttpServer.Port(new InetSocketAddress(InetAddress.getLoopbackAddress(), 9000), false));
+        asRoot("PATCH profile {'switches':{'naming.unique':'tenant'}}");
+        aSecondPasses();
+        s3("PUT", "/notes", "");
+        s3("PUT", "/notes/today", "of the tenant");
+        call("PUT buckets/notes/policy/signed");
+
+        JsonNode link = call("POST buckets/notes/delivery/links {'key':'today'}");
+
+        assertThat(link.get("url").asString()).startsWith("http://example.test:9000/~link/campus:notes/l");
+        assertThat(link.get("isLocal").asBoolean()).isFalse();
+        String path = URI.create(link.get("url").asString()).getRawPath();
+        has(open(path), 200, "of the tenant");
+        has(open(path.replace(":", "%3A")), 200, "of the tenant");
+        says(open(path.replace("campus:notes", "media")), 403, "unknown");
     }
 
     @Test
