@@ -45,7 +45,7 @@ export function Tray() {
   const [chosenFailure, setFailure] = useState<number>();
   const open = chosenOpen ?? (busy || count("failed") + count("exists") > 0);
   const failures = rows.filter(({ status }) => status === "failed");
-  const explained = failures.find(({ id }) => id === chosenFailure) ?? failures[0];
+  const explained = failures.find(({ id }) => id === chosenFailure) ?? (count("exists") > 0 ? undefined : failures[0]);
   return (
     // Every click inside may have changed the queue.
     <Paper component="section" aria-label={t.uploads} className="upload-tray" withBorder shadow="lg" onClick={refresh}>

@@ -8,7 +8,7 @@ const SPEED_MILLIS = 8000;
 const MAX_ROWS = 30;
 
 /** The order of the tray's rows. */
-const STATUSES = ["failed", "exists", "running", "waiting", "done", "skipped", "cancelled"] as const;
+const STATUSES = ["exists", "failed", "running", "waiting", "done", "skipped", "cancelled"] as const;
 
 function summarize() {
   const by: Partial<Record<Status, Upload[]>> = Object.groupBy(queue.uploads, ({ status }) => status);

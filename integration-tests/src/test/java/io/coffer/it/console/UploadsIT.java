@@ -110,6 +110,23 @@ final class UploadsIT {
 
     @Test
     @Tag(Suite.CI)
+    void aStalledRequestIsRepeated() throws Exception {
+        Path file = randomFile("stalled.bin", 1);
+        try (Console console = open()) {
+            Page page = console.page();
+            page.clock().install();
+            List<Route> unanswered = new ArrayList<>();
+            once(console, Pattern.compile("stalled.bin"), unanswered::add);
+            choose(console, "Files", file);
+            page.waitForCondition(() -> !unanswered.isEmpty());
+            page.clock().fastForward("01:00");
+            assertThat(console.text("1 file uploaded")).isVisible();
+        }
+        assertStored("stalled.bin", file);
+    }
+
+    @Test
+    @Tag(Suite.CI)
     void afterAReloadOnlyMissingAndChangedPartsAreSent() throws Exception {
         store.s3().putBucketVersioning(put -> put.bucket(bucket).versioningConfiguration(to -> to.status("Enabled")));
         store.s3().putObjectLockConfiguration(put -> put.bucket(bucket).objectLockConfiguration(lock -> lock
@@ -188,7 +205,7 @@ final class UploadsIT {
         console.page().route(url, fault, new Page.RouteOptions().setTimes(1));
     }
 
-    static void choose(Console console, String item, Path chosen) {
+    private static void choose(Console console, String item, Path chosen) {
         console.button("Upload").click();
         console.page().waitForFileChooser(console.find(AriaRole.MENUITEM, item)::click).setFiles(chosen);
     }

@@ -19,7 +19,9 @@ final class Html {
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <style>:root{color-scheme:light dark;font-family:system-ui,sans-serif}\
-            td,th{padding:.15em 2em .15em 0;text-align:left}.size{text-align:right}</style>
+            body{max-width:60em;margin:2em auto;padding:0 1em;overflow-wrap:anywhere}h1{font-size:1.3em}\
+            table{width:100%;border-collapse:collapse}td,th{padding:.5em;border-bottom:1px solid #8884;text-align:left}\
+            td+td,th{white-space:nowrap}.size{text-align:right}</style>
             """;
 
     private Html() {}
