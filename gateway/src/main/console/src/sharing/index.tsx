@@ -47,13 +47,13 @@ const columns: Column<ShownLink>[] = [
 async function listLinks(bucket: string, after: string | undefined, signal: AbortSignal) {
   const params = { path: { bucket }, query: { after, limit: 1000 } };
   try {
-  const { items, next } = await answer(admin.GET("/v1/buckets/{bucket}/delivery/links", { params, signal }));
-  return { items: items.toSorted((one, other) => Date.parse(other.created) - Date.parse(one.created)), next };
-} catch (error) {
-// A person who may see only their own links is refused while they have none.
-if (isRefusal(error, "AccessDenied")) return { items: [], next: null };
-throw error;
-}
+    const { items, next } = await answer(admin.GET("/v1/buckets/{bucket}/delivery/links", { params, signal }));
+    return { items: items.toSorted((one, other) => Date.parse(other.created) - Date.parse(one.created)), next };
+  } catch (error) {
+    // A person who may see only their own links is refused while they have none.
+    if (isRefusal(error, "AccessDenied")) return { items: [], next: null };
+    throw error;
+  }
 }
 
 /** The tab with a bucket's links. */
@@ -75,7 +75,8 @@ export default function Sharing() {
     <>
       <Group justify="space-between" gap="sm">
         <Text size="sm" c="dimmed" flex="1 1 260px" className="wraps">
-          {delivery?.effectivePolicy === "public" ? `${t.isPublic} ${delivery.address}` : t.linksText}{" "}{isRefusal(error, "AccessDenied") && t.onlyOwn}
+          {delivery?.effectivePolicy === "public" ? `${t.isPublic} ${delivery.address}` : t.linksText}{" "}
+          {isRefusal(error, "AccessDenied") && t.onlyOwn}
         </Text>
         <Button
           variant="default"

@@ -1,4 +1,4 @@
-import { ActionIcon, Box, Button, Group, Text, Tooltip } from "@mantine/core";
+import { ActionIcon, Box, Button, Group, Text } from "@mantine/core";
 import { ArrowUp, Ban, CircleCheck, CircleX, Clock, type LucideIcon, TriangleAlert, X } from "lucide-react";
 import { bytes, percent } from "../language/format";
 import { Failure } from "../ui/Failure";
@@ -49,10 +49,8 @@ export function TrayRow({ upload, explained, explain }: { upload: Upload; explai
 
 export function IconButton({ label, icon: Icon, onClick }: { label: string; icon: LucideIcon; onClick: () => void }) {
   return (
-    <Tooltip label={label} multiline maw={320} className="wraps">
-      <ActionIcon variant="subtle" color="gray" aria-label={label} onClick={onClick}>
-        <Icon />
-      </ActionIcon>
-    </Tooltip>
+    <ActionIcon variant="subtle" color="gray" aria-label={label} title={label} onClick={onClick}>
+      <Icon />
+    </ActionIcon>
   );
 }

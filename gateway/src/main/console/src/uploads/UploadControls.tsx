@@ -4,7 +4,7 @@ import { ChevronDown, FileUp, FolderUp, Upload } from "lucide-react";
 import { type ChangeEvent, type ReactNode, useRef, useState } from "react";
 import { useSession } from "../session/useSession";
 import { Empty } from "../ui/Empty";
-import { type Chosen, dropped, picked } from "./chosen";
+import { type Choice, dropped, picked } from "./chosen";
 import { enqueue } from "./queue";
 import { Tray } from "./Tray";
 import { t } from "./texts";
@@ -17,7 +17,7 @@ interface Folder {
 
 function useUpload({ bucket, prefix }: Folder) {
   const { holder } = useSession();
-  return (chosen: AsyncIterable<Chosen[]>) => {
+  return (chosen: Choice) => {
     void enqueue(holder, bucket, prefix, chosen);
     showTray(<Tray />);
   };
@@ -28,7 +28,7 @@ export function UploadButton(folder: Folder) {
   const files = useRef<HTMLInputElement>(null);
   const directory = useRef<HTMLInputElement>(null);
   const take = ({ target }: ChangeEvent<HTMLInputElement>) => {
-    if (target.files?.length) upload(picked([...target.files]));
+    if (target.files?.length) upload(picked(target.files));
     // Otherwise the same file could not be chosen again.
     target.value = "";
   };

@@ -1,5 +1,3 @@
-import { sleep } from "./request";
-
 /** A file with its path below the target folder. An empty folder is an empty file whose path ends with a slash. */
 export interface Chosen {
   path: string;
@@ -8,20 +6,16 @@ export interface Chosen {
   error?: unknown;
 }
 
-const AT_ONCE = 200;
+export type Choice = Iterable<Chosen> | AsyncIterable<Chosen>;
 
-/** The files of an input, in groups, because the browser asks the disk for the size of each. */
-export async function* picked(files: File[]): AsyncGenerator<Chosen[]> {
-  for (let at = 0; at < files.length; at += AT_ONCE) {
-    yield files.slice(at, at + AT_ONCE).map((file) => ({ path: file.webkitRelativePath || file.name, file }));
-    await sleep(0);
-  }
+export function picked(files: FileList): Choice {
+  return [...files].map((file) => ({ path: file.webkitRelativePath || file.name, file }));
 }
 
 /** The dropped files and the content of the dropped folders. Call it during the event, which alone can read them. */
-export function dropped(transfer: DataTransfer): AsyncGenerator<Chosen[]> {
+export function dropped(transfer: DataTransfer): Choice {
   const entries = [...transfer.items].flatMap((item) => item.webkitGetAsEntry() ?? []);
-  return entries.length > 0 ? walk(entries, "") : picked([...transfer.files]);
+  return entries.length > 0 ? walk(entries, "") : picked(transfer.files);
 }
 
 const isFile = (entry: FileSystemEntry): entry is FileSystemFileEntry => entry.isFile;
@@ -37,18 +31,18 @@ function open(entry: FileSystemFileEntry, path: string): Promise<Chosen> {
   );
 }
 
-async function* walk(entries: FileSystemEntry[], parent: string): AsyncGenerator<Chosen[]> {
-  yield await Promise.all(entries.filter(isFile).map((entry) => open(entry, parent + entry.name)));
+async function* walk(entries: FileSystemEntry[], parent: string): AsyncGenerator<Chosen> {
+  yield* await Promise.all(entries.filter(isFile).map((entry) => open(entry, parent + entry.name)));
   for (const folder of entries.filter(isFolder)) {
     const path = `${parent}${folder.name}/`;
     const reader = folder.createReader();
     const read = () => new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
     try {
       let some = await read();
-      if (some.length === 0) yield [withoutContent(path)];
+      if (some.length === 0) yield withoutContent(path);
       for (; some.length > 0; some = await read()) yield* walk(some, path);
     } catch (error) {
-      yield [withoutContent(path, error)];
+      yield withoutContent(path, error);
     }
   }
 }

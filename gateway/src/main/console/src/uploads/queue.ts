@@ -2,7 +2,7 @@ import { queries } from "../api/queries";
 import { s3Xml } from "../api/s3";
 import { text } from "../api/xml";
 import { showFailure } from "../ui/notices";
-import type { Chosen } from "./chosen";
+import type { Choice } from "./chosen";
 import { sleep } from "./request";
 import { t } from "./texts";
 import { discard, PARALLEL, transfer } from "./transfer";
@@ -12,6 +12,7 @@ import { type Batch, isFinished, type Status, type Upload } from "./upload";
 /** So many failures in a row probably have one cause, which would hit all other files too. */
 const FAILURES_BEFORE_PAUSE = 25;
 const REFRESH_MILLIS = 1500;
+const BUSY_MILLIS = 15;
 
 /** The uploads of this page. The tray reads them several times a second, which is cheaper than reacting to each change. */
 export const queue = {
@@ -33,20 +34,33 @@ async function keepsVersions(bucket: string): Promise<boolean> {
   return text(await asked.catch(() => undefined), "Status") === "Enabled";
 }
 
-export async function enqueue(holder: string, bucket: string, prefix: string, chosen: AsyncIterable<Chosen[]>) {
+/** Unlike a timer, a message is not delayed in a hidden tab. */
+function nextTask() {
+  const { port1, port2 } = new MessageChannel();
+  port2.postMessage(null);
+  return new Promise((resolve) => {
+    port1.onmessage = resolve;
+  });
+}
+
+export async function enqueue(holder: string, bucket: string, prefix: string, chosen: Choice) {
   forgetExpired();
   if (queue.reading.size === 0 && queue.uploads.every(isFinished)) clear();
   const batch: Batch = { bucket, holder, existing: "ask" };
   queue.reading.add(batch);
   if (await keepsVersions(bucket)) batch.existing = "replace";
-  for await (const group of chosen) {
+  let rested = performance.now();
+  for await (const { path, file, error } of chosen) {
     if (!queue.reading.has(batch)) return;
-    for (const { path, file, error } of group) {
-      const upload = { id: ++lastId, batch, key: prefix + path, file, size: file.size, sent: 0, delayed: 0 };
-      if (error) queue.uploads.push({ ...upload, status: "failed", error: new Error(t.unreadable), unopened: true });
-      else queue.uploads.push({ ...upload, status: "waiting" });
-    }
+    const upload = { id: ++lastId, batch, key: prefix + path, file, size: file.size, sent: 0, delayed: 0 };
+    if (error) queue.uploads.push({ ...upload, status: "failed", error: new Error(t.unreadable), unopened: true });
+    else queue.uploads.push({ ...upload, status: "waiting" });
     startWaiting();
+    // The browser blocks the page while it asks the disk for a file's size.
+    if (performance.now() - rested > BUSY_MILLIS) {
+      await nextTask();
+      rested = performance.now();
+    }
   }
   queue.reading.delete(batch);
 }
