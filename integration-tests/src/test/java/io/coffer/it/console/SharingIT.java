@@ -49,7 +49,10 @@ final class SharingIT {
             friend.page().navigate(url);
             assertThat(friend.text("the content")).isVisible();
 
-            owner.signIn(store.accessKey(), store.secretKey()).go("/buckets/" + bucket + "/links").page().reload();
+            owner.signIn(store.accessKey(), store.secretKey())
+                    .go("/buckets/" + bucket + "/links")
+                    .page()
+                    .reload();
             assertThat(owner.row(NAME)).containsText("Password");
             owner.assertAccessible();
             owner.choose(NAME, "Revoke");
@@ -62,7 +65,12 @@ final class SharingIT {
     @Test
     void aFoldersRecipientBrowsesItAndItsPagesRunNoScript(Store store) {
         String bucket = store.newBucket();
-        put(store, bucket, "trip/про/page.html", "text/html", "<p>as stored</p><script>document.body.textContent = 'ran'</script>");
+        put(
+                store,
+                bucket,
+                "trip/про/page.html",
+                "text/html",
+                "<p>as stored</p><script>document.body.textContent = 'ran'</script>");
         try (Console owner = CHROMIUM.signedIn(store).go("/buckets/" + bucket);
                 Console friend = CHROMIUM.open(store.endpoint())) {
             owner.choose("trip/", "Share");

@@ -72,7 +72,10 @@ final class UploadsIT {
             assertThat(console.row("film.mp4")).isVisible();
         }
         assertStored("film.mp4", file);
-        assertThat(store.s3().headObject(head -> head.bucket(bucket).key("film.mp4")).contentType()).isEqualTo("video/mp4");
+        assertThat(store.s3()
+                        .headObject(head -> head.bucket(bucket).key("film.mp4"))
+                        .contentType())
+                .isEqualTo("video/mp4");
     }
 
     @Test
@@ -95,7 +98,8 @@ final class UploadsIT {
         try (Console console = open()) {
             once(console, part(2), route -> {
                 var asPage = RequestOptions.create().setHeader("X-Coffer-Session", "cookie");
-                assertThat(console.page().request().delete(store.adminEndpoint() + "/v1/session", asPage)).isOK();
+                assertThat(console.page().request().delete(store.adminEndpoint() + "/v1/session", asPage))
+                        .isOK();
                 route.resume();
             });
             choose(console, "Files", file);
@@ -116,7 +120,13 @@ final class UploadsIT {
             Page page = console.page();
             page.clock().install();
             List<Route> unanswered = new ArrayList<>();
-            once(console, Pattern.compile("stalled.bin"), unanswered::add);
+            page.route(Pattern.compile("stalled.bin"), route -> {
+                if (unanswered.isEmpty()) {
+                    unanswered.add(route);
+                } else {
+                    route.resume();
+                }
+            });
             choose(console, "Files", file);
             page.waitForCondition(() -> !unanswered.isEmpty());
             page.clock().fastForward("01:00");
@@ -129,26 +139,34 @@ final class UploadsIT {
     @Tag(Suite.CI)
     void afterAReloadOnlyMissingAndChangedPartsAreSent() throws Exception {
         store.s3().putBucketVersioning(put -> put.bucket(bucket).versioningConfiguration(to -> to.status("Enabled")));
-        store.s3().putObjectLockConfiguration(put -> put.bucket(bucket).objectLockConfiguration(lock -> lock
-                .objectLockEnabled("Enabled").rule(rule -> rule.defaultRetention(kept -> kept.mode("GOVERNANCE").days(1)))));
+        store.s3()
+                .putObjectLockConfiguration(put -> put.bucket(bucket)
+                        .objectLockConfiguration(lock -> lock.objectLockEnabled("Enabled")
+                                .rule(rule -> rule.defaultRetention(
+                                        kept -> kept.mode("GOVERNANCE").days(1)))));
         Path file = randomFile("disk.img", 3 * PART_MIB + 1);
         List<String> seen = new ArrayList<>();
         try (Console console = open()) {
             Page page = console.page();
-            once(console, part(4), _ -> {});
+            page.route(part(4), _ -> {});
             choose(console, "Files", file);
-            page.waitForFunction("Object.values(localStorage).join().split('etag').length === 4");
+            page.waitForCondition(() -> page.evaluate("JSON.stringify(localStorage).split('etag').length - 1")
+                    .equals(3));
             page.onDialog(warning -> {
                 seen.add(warning.type());
                 warning.accept();
             });
             page.reload();
+            page.unrouteAll();
 
             byte[] changed = Files.readAllBytes(file);
             changed[(PART_MIB + 1) << 20]++;
             FileTime modified = Files.getLastModifiedTime(file);
             Files.setLastModifiedTime(Files.write(file, changed), modified);
-            page.onRequest(request -> Pattern.compile("partNumber=\\d+").matcher(request.url()).results().forEach(found -> seen.add(found.group())));
+            page.onRequest(request -> Pattern.compile("partNumber=\\d+")
+                    .matcher(request.url())
+                    .results()
+                    .forEach(found -> seen.add(found.group())));
             choose(console, "Files", file);
             assertThat(console.text("1 file uploaded")).isVisible();
         }
@@ -171,7 +189,10 @@ final class UploadsIT {
             console.assertAccessible();
             console.button("Skip").click();
             assertThat(console.text("1 skipped")).isVisible();
-            assertThat(store.s3().getObjectAsBytes(get -> get.bucket(bucket).key("про/trip/notes.md")).asUtf8String()).isEqualTo("old");
+            assertThat(store.s3()
+                            .getObjectAsBytes(get -> get.bucket(bucket).key("про/trip/notes.md"))
+                            .asUtf8String())
+                    .isEqualTo("old");
 
             choose(console, "Folder", folder);
             assertThat(console.text("1 file already exists")).isVisible();
@@ -194,7 +215,9 @@ final class UploadsIT {
     }
 
     private Console behind(Nginx nginx) {
-        return CHROMIUM.open(nginx.console()).signIn(store.accessKey(), store.secretKey()).go("/buckets/" + bucket);
+        return CHROMIUM.open(nginx.console())
+                .signIn(store.accessKey(), store.secretKey())
+                .go("/buckets/" + bucket);
     }
 
     private static Pattern part(int number) {
@@ -207,7 +230,9 @@ final class UploadsIT {
 
     private static void choose(Console console, String item, Path chosen) {
         console.button("Upload").click();
-        console.page().waitForFileChooser(console.find(AriaRole.MENUITEM, item)::click).setFiles(chosen);
+        console.page()
+                .waitForFileChooser(console.find(AriaRole.MENUITEM, item)::click)
+                .setFiles(chosen);
     }
 
     private Path randomFile(String name, int mebibytes) throws IOException {
@@ -232,6 +257,9 @@ final class UploadsIT {
     }
 
     private int unfinishedUploads() {
-        return store.s3().listMultipartUploads(list -> list.bucket(bucket)).uploads().size();
+        return store.s3()
+                .listMultipartUploads(list -> list.bucket(bucket))
+                .uploads()
+                .size();
     }
 }
