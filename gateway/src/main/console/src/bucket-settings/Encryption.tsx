@@ -58,7 +58,7 @@ function Form({ value, onChange }: Fields<Configuration>) {
           set({ ApplyServerSideEncryptionByDefault: SSEAlgorithm ? { SSEAlgorithm } : undefined })
         }
         choices={[
-          ["", t.off],
+          ["", t.storeDefault, t.storeDefaultText],
           ["AES256", t.sseS3, t.sseS3Text],
           ["aws:kms", t.sseKms, t.sseKmsText],
         ]}

@@ -82,6 +82,8 @@ export const de: typeof en = {
   encryption: "Verschlüsselung",
   encryptionText: "Verschlüsselt neue Objekte auf den Festplatten. Vorhandene Objekte bleiben, wie sie sind.",
   defaultEncryption: "Standardverschlüsselung",
+  storeDefault: "Wie im Speicher voreingestellt",
+  storeDefaultText: "Ein Speicher mit Wurzelschlüssel verschlüsselt jedes neue Objekt, andere keines.",
   sseS3: "Mit dem Schlüssel des Speichers (SSE-S3)",
   sseS3Text: "Lesen und Schreiben erfordern kein weiteres Recht.",
   sseKms: "Mit einem verwalteten Schlüssel (SSE-KMS)",

@@ -79,6 +79,8 @@ export const en = {
   encryption: "Encryption",
   encryptionText: "Encrypts new objects. Existing ones stay as they are.",
   defaultEncryption: "Default encryption",
+  storeDefault: "As the store does by default",
+  storeDefaultText: "A store with a root key encrypts every new object. Others encrypt none.",
   sseS3: "With the store's key (SSE-S3)",
   sseS3Text: "Readers and writers need no further permission.",
   sseKms: "With a managed key (SSE-KMS)",

@@ -1,0 +1,236 @@
+package io.coffer.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.AriaRole;
+import io.coffer.common.suite.Suite;
+import io.coffer.it.OwnStore;
+import io.coffer.it.StoreProcess;
+import io.coffer.it.store.RawResponse;
+import io.coffer.it.store.Store;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+
+/** An owner edits every setting of a bucket in its form. */
+@OwnStore
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // set before all tests
+@Tag(Suite.CONSOLE)
+@Tag(Suite.CI)
+class BucketSettingsConsoleIT {
+    @AutoClose
+    static final Chromium CHROMIUM = new Chromium();
+
+    private StoreProcess process;
+    private Store store;
+    private S3Client s3;
+
+    @BeforeAll
+    void start(@TempDir Path directory) throws Exception {
+        process = StoreProcess.start(
+                List.of(directory),
+                Map.of(
+                        "COFFER_WEBSITE_HOSTS",
+                        "{bucket}.site.localhost",
+                        "COFFER_ENCRYPTION_ROOT_KEY",
+                        Base64.getEncoder().encodeToString(new byte[32])));
+        store = new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
+        s3 = store.s3();
+    }
+
+    @AfterAll
+    void stop() {
+        store.close();
+        process.close();
+    }
+
+    @Test
+    void eachFormChangesItsSetting() {
+        String bucket = store.newBucket();
+        try (Console console = settingsOf(bucket)) {
+            edit(console, "Versioning", () -> console.field("On").check());
+            assertThat(s3.getBucketVersioning(get -> get.bucket(bucket)).statusAsString())
+                    .isEqualTo("Enabled");
+
+            edit(console, "Object Lock", () -> {
+                console.field("Enable Object Lock").check();
+                console.field("Governance").check();
+                console.field("Period").fill("7");
+            });
+            var retention = s3.getObjectLockConfiguration(get -> get.bucket(bucket))
+                    .objectLockConfiguration()
+                    .rule()
+                    .defaultRetention();
+            assertThat(retention.modeAsString() + retention.days()).isEqualTo("GOVERNANCE7");
+
+            edit(
+                    console,
+                    "Encryption",
+                    () -> console.field("With a managed key (SSE-KMS)").check());
+            var encryption = s3.getBucketEncryption(get -> get.bucket(bucket))
+                    .serverSideEncryptionConfiguration()
+                    .rules()
+                    .getFirst();
+            assertThat(encryption.applyServerSideEncryptionByDefault().sseAlgorithmAsString())
+                    .isEqualTo("aws:kms");
+
+            edit(console, "CORS", () -> {
+                console.button("Add rule").click();
+                console.field("Origins").fill("https://app.example.com");
+                console.field("Origins").press("Enter");
+                console.field("PUT").check();
+            });
+            var cors = s3.getBucketCors(get -> get.bucket(bucket)).corsRules().getFirst();
+            assertThat(cors.allowedOrigins()).containsExactly("https://app.example.com");
+            assertThat(cors.allowedMethods()).containsExactly("GET", "HEAD", "PUT");
+
+            edit(
+                    console,
+                    "Public-access block",
+                    () -> console.field("Block all public access").check());
+            assertThat(s3.getPublicAccessBlock(get -> get.bucket(bucket))
+                            .publicAccessBlockConfiguration()
+                            .blockPublicPolicy())
+                    .isTrue();
+
+            edit(console, "Tags", () -> {
+                console.button("Add tag").click();
+                console.field("Key 1").fill("team");
+                console.field("Value 1").fill("a b");
+            });
+            assertThat(s3.getBucketTagging(get -> get.bucket(bucket)).tagSet())
+                    .extracting(tag -> tag.key() + "=" + tag.value())
+                    .containsExactly("team=a b");
+
+            edit(console, "Compression", () -> console.field("Zstandard").check());
+            edit(console, "Delivery", () -> console.field("Holders of a link").check());
+            assertThat(store.admin("GET", "/v1/buckets/" + bucket + "/profile")
+                            .send()
+                            .text())
+                    .containsIgnoringWhitespaces("\"s3.compression\":\"zstd\"", "\"delivery.policy\":\"signed\"");
+            console.assertAccessible();
+        }
+    }
+
+    @Test
+    void anEditKeepsWhatOtherToolsHaveStored() {
+        String bucket = store.newBucket();
+        String foreign = """
+                <Rule><ID>mc &amp; co</ID><Filter><And><Prefix> a/</Prefix><Tag><Key>k</Key><Value>007</Value></Tag>\
+                <ObjectSizeGreaterThan>0</ObjectSizeGreaterThan></And></Filter><Status>Disabled</Status>\
+                <Expiration><Days>90</Days><ExpiredObjectAllVersions>true</ExpiredObjectAllVersions></Expiration></Rule>""";
+        put(bucket, "lifecycle", "<LifecycleConfiguration>" + foreign + "</LifecycleConfiguration>");
+        String grants = """
+                <TargetGrants><Grant><Grantee xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:type="Group">\
+                <URI>http://acs.amazonaws.com/groups/global/AuthenticatedUsers</URI></Grantee>\
+                <Permission>READ</Permission></Grant></TargetGrants>""";
+        String target = store.freshName();
+        s3.createBucket(create -> create.bucket(target).objectOwnership("ObjectWriter"));
+        put(bucket, "logging", """
+                <BucketLoggingStatus><LoggingEnabled><TargetBucket>%s</TargetBucket><TargetPrefix/>%s\
+                <TargetObjectKeyFormat><SimplePrefix/></TargetObjectKeyFormat></LoggingEnabled></BucketLoggingStatus>""".formatted(target, grants));
+        try (Console console = settingsOf(bucket)) {
+            edit(console, "Lifecycle", () -> {
+                console.button("Add rule").click();
+                console.field("Prefix").fill("tmp/");
+                console.field("Delete current versions").selectOption("days");
+                console.field("Days").fill("3");
+            });
+            assertThat(store.request("GET", "/" + bucket + "?lifecycle").send().text())
+                    .contains(foreign);
+            var added = s3.getBucketLifecycleConfiguration(get -> get.bucket(bucket))
+                    .rules()
+                    .getLast();
+            assertThat(added.filter().prefix() + added.expiration().days()).isEqualTo("tmp/3");
+
+            edit(console, "Access logs", () -> console.field("Prefix").fill("logs/"));
+            var logging = s3.getBucketLogging(get -> get.bucket(bucket)).loggingEnabled();
+            assertThat(logging.targetPrefix()).isEqualTo("logs/");
+            assertThat(logging.targetGrants().getFirst().grantee().uri()).endsWith("AuthenticatedUsers");
+            assertThat(logging.targetObjectKeyFormat().simplePrefix()).isNotNull();
+
+            console.button("Edit: Tags").click();
+            console.button("Add tag").click();
+            console.field("Key 1").fill("mine");
+            put(bucket, "tagging", "<Tagging><TagSet><Tag><Key>theirs</Key><Value/></Tag></TagSet></Tagging>");
+            console.button("Save").click();
+            assertThat(console.text("Somebody else has changed this setting")).isVisible();
+            assertThat(s3.getBucketTagging(get -> get.bucket(bucket))
+                            .tagSet()
+                            .getFirst()
+                            .key())
+                    .isEqualTo("theirs");
+        }
+    }
+
+    @Test
+    void aSiteWithFoldersIsPublishedAndAnswersAMissingPageWithItsOwn() {
+        String bucket = store.newBucket();
+        for (String key : List.of("index.html", "docs/index.html", "404.html", "site.css")) {
+            s3.putObject(
+                    put -> put.bucket(bucket).key(key).contentType("text/html"),
+                    RequestBody.fromString("This is " + key));
+        }
+        try (Console console = settingsOf(bucket)) {
+            edit(console, "Website", () -> {
+                console.field("Serve the files").check();
+                console.field("Error page").fill("404.html");
+            });
+            assertThat(console.text("The start page 'index.html' is not public"))
+                    .isVisible();
+            edit(console, "Bucket policy", () -> {
+                console.field("Template").selectOption("publicRead");
+                console.button("Add to the policy").click();
+                assertThat(console.text("This policy makes data public")).isVisible();
+            });
+            assertThat(console.text("Published")).isVisible();
+            console.button("Check file types").click();
+            assertThat(console.text("site.css: text/html → text/css")).isVisible();
+            console.button("Correct the types").click();
+            assertThat(console.text("Corrected 1 of 1 file.")).isVisible();
+            assertThat(s3.headObject(head -> head.bucket(bucket).key("site.css"))
+                            .contentType())
+                    .startsWith("text/css");
+
+            String site = console.link(bucket + ".site.localhost").getAttribute("href");
+            console.page().navigate(site + "docs");
+            assertThat(console.text("This is docs/index.html")).isVisible();
+            assertThat(console.page().navigate(site + "docs/missing").status()).isEqualTo(404);
+            assertThat(console.text("This is 404.html")).isVisible();
+        }
+    }
+
+    private Console settingsOf(String bucket) {
+        return CHROMIUM.signedIn(store).go("/buckets/" + bucket + "/settings");
+    }
+
+    private static void edit(Console console, String setting, Runnable changes) {
+        console.button("Edit: " + setting).click();
+        Locator dialog = console.page().getByRole(AriaRole.DIALOG);
+        assertThat(dialog).isVisible();
+        changes.run();
+        console.assertAccessible();
+        console.button("Save").click();
+        assertThat(dialog).hasCount(0);
+    }
+
+    private void put(String bucket, String subresource, String document) {
+        RawResponse response = store.request("PUT", "/" + bucket + "?" + subresource)
+                .document(document)
+                .send();
+        assertThat(response.status()).as(response.text()).isIn(200, 204);
+    }
+}

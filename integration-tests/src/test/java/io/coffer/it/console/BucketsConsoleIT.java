@@ -1,0 +1,149 @@
+package io.coffer.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import io.coffer.common.suite.Suite;
+import io.coffer.it.store.RawResponse;
+import io.coffer.it.store.Store;
+import io.coffer.it.store.StoreExtension;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A person manages buckets and keys. */
+@ExtendWith(StoreExtension.class)
+@Tag(Suite.CONSOLE)
+@Tag(Suite.CI)
+class BucketsConsoleIT {
+    @AutoClose
+    static final Chromium CHROMIUM = new Chromium();
+
+    @Test
+    void aNewAccountIsGreetedCreatesABucketAndDeletesItWithItsContents(Store store) {
+        String bucket = store.freshName();
+        try (Store account = store.newAccount();
+                Console console = CHROMIUM.signedIn(account).go("/buckets")) {
+            assertThat(console.text("Get started in three steps")).isVisible();
+            console.assertAccessible();
+            console.button("Create bucket").click();
+            assertThat(console.field("Versioning")).isVisible();
+            console.field("Name").fill("Not_valid");
+            assertThat(console.text("The name does not follow these rules.")).isVisible();
+            console.field("Name").fill(bucket);
+            console.field("Versioning").check();
+            console.assertAccessible();
+            console.button("Create").click();
+            assertThat(console.find(AriaRole.HEADING, bucket)).isVisible();
+            assertThat(account.s3()
+                            .getBucketVersioning(get -> get.bucket(bucket))
+                            .status())
+                    .isEqualTo(BucketVersioningStatus.ENABLED);
+
+            account.s3().putObject(put -> put.bucket(bucket).key("k"), RequestBody.fromString("12345"));
+            console.go("/buckets");
+            assertThat(console.row(bucket)).containsText("5\u00a0B");
+            console.choose(bucket, "Delete");
+            console.field("Type “" + bucket + "” to confirm").fill(bucket);
+            assertThat(console.button("Delete bucket")).isDisabled();
+            console.field("Also delete all files and versions").check();
+            console.assertAccessible();
+            console.button("Delete bucket").click();
+            await().until(() -> account.s3().listBuckets().buckets().isEmpty());
+        }
+    }
+
+    @Test
+    void aNewKeyWorksUntilItIsDeactivated(Store store) {
+        try (Store account = store.newAccount();
+                Console console = CHROMIUM.signedIn(account).go("/keys")) {
+            console.button("Create key").click();
+            assertThat(console.field("Expires")).isVisible();
+            console.field("Name").fill("laptop");
+            console.field("Expires").selectOption("30d");
+            console.button("Create").click();
+            try (Store laptop = shownKey(console, store)) {
+                assertThat(laptop.s3().listBuckets().buckets()).isEmpty();
+                console.assertAccessible();
+                console.button("Done").click();
+                assertThat(console.page().locator("body")).not().containsText(laptop.secretKey());
+
+                console.choose("laptop", "Deactivate");
+                assertThat(console.row("laptop")).containsText("Deactivated");
+                await().until(() -> laptop.request("GET", "/").send().status() == 403);
+                console.button("Undo").click();
+                await().until(() -> laptop.request("GET", "/").send().status() == 200);
+
+                console.choose("laptop", "Rotate");
+                console.button("Rotate").click();
+                try (Store rotated = shownKey(console, store)) {
+                    await().until(() -> rotated.request("GET", "/").send().status() == 200);
+                    await().until(() -> laptop.request("GET", "/").send().status() == 403);
+                    console.button("Done").click();
+                    console.choose("laptop", "Delete");
+                    console.button("Delete").click();
+                    await().until(() -> rotated.request("GET", "/").send().status() == 403);
+                }
+            }
+            console.assertAccessible();
+        }
+    }
+
+    @Test
+    void aUserWhoIsLimitedToAPrefixFindsItAndNoOtherBucket(Store store) {
+        try (Store account = store.newAccount()) {
+            String homes = account.newBucket();
+            String hidden = account.newBucket();
+            account.s3().putObject(put -> put.bucket(homes).key("home/ann/notes.txt"), RequestBody.fromString("x"));
+            admin(account, "POST", "accounts/-/users", "{'name':'ann'}");
+            admin(account, "POST", "accounts/-/policies", """
+                    {'name':'home','document':{'Version':'2012-10-17','Statement':{
+                      'Effect':'Allow','Action':'s3:ListBucket','Resource':'arn:aws:s3:::%s',
+                      'Condition':{'StringLike':{'s3:prefix':'home/${aws:username}/*'}}}}}""".formatted(homes));
+            admin(account, "PUT", "accounts/-/users/ann/policies/home", "");
+            JsonNode key = admin(account, "POST", "keys", "{'account':'-','user':'ann'}");
+            try (Console console = CHROMIUM.open(store.adminEndpoint())
+                    .signIn(
+                            key.get("accessKey").asString(),
+                            key.get("secretKey").asString())
+                    .go("/buckets")) {
+                assertThat(console.row(homes)).containsText("home/ann/");
+                assertThat(console.row(hidden)).hasCount(0);
+                console.row(homes).getByRole(AriaRole.LINK).click();
+                assertThat(console.row("notes.txt")).isVisible();
+
+                console.link("Settings").click();
+                Locator versioning =
+                        console.page().getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("Versioning"));
+                assertThat(versioning).containsText("The request was refused");
+                console.link("Files").click();
+                assertThat(console.row("notes.txt")).isVisible();
+            }
+        }
+    }
+
+    private static Store shownKey(Console console, Store store) {
+        return new Store(
+                store.endpoint(),
+                store.adminEndpoint(),
+                console.find(AriaRole.FIGURE, "Access key").innerText().strip(),
+                console.find(AriaRole.FIGURE, "Secret key").innerText().strip());
+    }
+
+    private static JsonNode admin(Store caller, String method, String path, String body) {
+        RawResponse response = caller.admin(method, "/v1/" + path)
+                .body(body.replace('\'', '"'))
+                .send();
+        assertThat(response.status()).as(response.text()).isIn(200, 204);
+        return JsonMapper.shared().readTree(response.text());
+    }
+}
