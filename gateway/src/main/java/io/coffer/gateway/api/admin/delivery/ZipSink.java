@@ -7,7 +7,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 import java.util.zip.Deflater;
@@ -29,7 +28,9 @@ final class ZipSink implements AutoCloseable {
     }
 
     void add(String name, long modifiedMillis, S3Response.Body body) throws IOException {
-        zip.putNextEntry(new ZipEntry(name).setLastModifiedTime(FileTime.fromMillis(modifiedMillis)));
+        ZipEntry entry = new ZipEntry(name);
+        entry.setTime(modifiedMillis);
+        zip.putNextEntry(entry);
         body.writeTo(new Entry());
         zip.closeEntry();
     }
