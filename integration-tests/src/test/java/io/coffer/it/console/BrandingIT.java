@@ -42,7 +42,7 @@ final class BrandingIT {
             assertThat(console.text("must not contain the element script")).isVisible();
             console.assertAccessible();
             saveWithLogo(console, LOGO.formatted(""));
-            assertThat(console.page().getByRole(AriaRole.BANNER)).containsText("<b>Tresor</b>");
+            assertThat(console.page().locator("header").first()).containsText("<b>Tresor</b>");
             console.assertAccessible();
 
             visitor.page()
@@ -57,9 +57,9 @@ final class BrandingIT {
             visitor.assertAccessible();
 
             console.button("Restore the default").click();
-            assertThat(console.page().getByRole(AriaRole.BANNER)).containsText("Coffer");
+            assertThat(console.page().locator("header").first()).containsText("Coffer");
             console.button("Undo").click();
-            assertThat(console.page().getByRole(AriaRole.BANNER)).containsText("Tresor");
+            assertThat(console.page().locator("header").first()).containsText("Tresor");
         }
     }
 
