@@ -1,8 +1,10 @@
 import { defineConfig } from "vite";
+import { withoutUnusedStyles } from "./unusedStyles.ts";
 
 export default defineConfig({
   // Relative addresses let a proxy serve the console under any path.
   base: "./",
+  plugins: [withoutUnusedStyles],
   build: {
     outDir: "../../../target/console-build/console",
     emptyOutDir: true,

@@ -75,7 +75,7 @@ export function FormDialog(props: FormProps) {
           )}
           {change.error && <Failure error={change.error} />}
           <AsCommand command={command} />
-          <Group justify="flex-end" gap="xs">
+          <Group justify="flex-end" gap="xs" className="dialog-buttons">
             <Button variant="default" onClick={onClose}>
               {common.cancel}
             </Button>

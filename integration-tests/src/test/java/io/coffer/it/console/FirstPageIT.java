@@ -1,0 +1,67 @@
+package io.coffer.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.options.AriaRole;
+import io.coffer.common.suite.Suite;
+import io.coffer.it.store.Store;
+import io.coffer.it.store.StoreExtension;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The frame of the console: its size, its languages and its palette. */
+@ExtendWith(StoreExtension.class)
+@Tag(Suite.CONSOLE)
+@Tag(Suite.CI)
+final class FirstPageIT {
+    @AutoClose
+    static final Chromium CHROMIUM = new Chromium();
+
+    private static final String LOADED = "performance.getEntries().filter(entry => 'transferSize' in entry)";
+
+    @Test
+    void theListOfBucketsTakesUnder300KilobytesFromItsOwnAddress(Store root) {
+        try (Store store = root.newAccount();
+                Console console = CHROMIUM.signedIn(store)) {
+            String bucket = store.newBucket();
+            assertThat(console.go("/buckets").link(bucket)).isVisible();
+            console.page().evaluate("document.fonts.ready.then(() => 0)");
+
+            Number bytes = (Number) console.page().evaluate(LOADED + ".reduce((sum, entry) => sum + entry.transferSize, 0)");
+            assertThat(bytes.intValue()).isBetween(100_000, 300_000);
+            assertThat((List<?>) console.page().evaluate(LOADED + ".map(entry => entry.name)"))
+                    .allMatch(url -> url.toString().startsWith(store.adminEndpoint().toString()));
+        }
+    }
+
+    @Test
+    void thePaletteOpensABucketByKeyboard(Store root) {
+        try (Store store = root.newAccount();
+                Console console = CHROMIUM.signedIn(store)) {
+            String bucket = store.newBucket();
+            assertThat(console.go("/keys").link("Buckets")).isVisible();
+            console.page().keyboard().press("Control+k");
+            console.field("Jump to a page or bucket").fill(bucket);
+            assertThat(console.button(bucket)).isVisible();
+            console.assertAccessible();
+            console.page().keyboard().press("ArrowDown");
+            console.page().keyboard().press("Enter");
+            assertThat(console.find(AriaRole.HEADING, bucket)).isVisible();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"de-CH, Meine Schlüssel", "ko-KR, 내 키", "fr-FR, My keys"})
+    void theLanguageFollowsTheBrowser(String locale, String myKeys, Store store) {
+        try (Console console = CHROMIUM.open(store.adminEndpoint(), options -> options.setLocale(locale))) {
+            console.signIn(store.accessKey(), store.secretKey()).go("/keys");
+            assertThat(console.find(AriaRole.HEADING, myKeys)).isVisible();
+        }
+    }
+}
