@@ -63,6 +63,7 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(20);
 
     private final List<SimulatedNode> nodes = new ArrayList<>();
+    private final Set<NodeId> withLostSegments = new HashSet<>();
     private final List<Thread> restarts = new ArrayList<>();
     private final List<Throwable> failures = new ArrayList<>();
     private Simulation simulation;
@@ -268,6 +269,7 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
             node.kill(random.nextBoolean());
         }
         node.loseSegments();
+        withLostSegments.add(node.id());
         node.start();
     }
 
@@ -348,9 +350,9 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
 
     /**
      * A sector that went bad in an earlier phase stays bad. A node that meets it at a start may have lost acknowledged chunks, so its member is
-     * behind from the start. And where two disks of a slot failed one after the other, the map no longer names one that may have acknowledged
+     * behind from the start. The same holds for an unused segment file that was cut off earlier, which is noticed only after it has taken chunks.
+     * And where two disks of a slot failed one after the other, the map no longer names one that may have acknowledged
      * chunks. Either makes two losses together with the lost node, and unless enough members are current, the volume must wait.
-     *
      */
     private boolean needsLostNode(Volume volume) {
         boolean hasLostPlace = volume.members().stream()
@@ -367,7 +369,9 @@ public final class ReplicaLife implements Simulation.Scenario, AutoCloseable {
 
     private boolean isDoubtful(Member member) {
         return member.isBehindFromTheStart()
-                && nodes.stream().anyMatch(node -> node.id().equals(member.node()) && node.startedWithUnreadPlaces());
+                && nodes.stream()
+                        .anyMatch(node -> node.id().equals(member.node())
+                                && (node.startedWithUnreadPlaces() || withLostSegments.contains(node.id())));
     }
 
     private @Nullable String flaw(Set<VolumeId> excused) {
