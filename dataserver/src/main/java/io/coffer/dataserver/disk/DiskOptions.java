@@ -65,9 +65,9 @@ public record DiskOptions(
         return Math.clamp(part, DataserverLimits.MIN_AUTOMATIC_SEGMENT_BYTES, DataserverLimits.DEFAULT_SEGMENT_BYTES);
     }
 
-    /** The size of a segment that takes such a record. */
+    /** The size of a segment that takes such a record before its unused last page. */
     static long segmentBytesFor(long usual, long recordBytes) {
-        return Math.max(usual, SegmentHeader.RECORDS_START + recordBytes);
+        return Math.max(usual, SegmentHeader.RECORDS_START + recordBytes + RecordLayout.ALIGNMENT);
     }
 
     long reserveBytes(long diskBytes) {

@@ -373,7 +373,8 @@ public final class Segment {
         boolean reserved = false;
         try {
             synchronized (tailLock) {
-                if (phase == Phase.OPEN && !isLost() && tail + length <= size) {
+                // The last page stays unused, because a write there would give a cut-off file its full length again.
+                if (phase == Phase.OPEN && !isLost() && tail + length < size) {
                     Region region = new Region(this, new RecordPlace(id, generation, tail), length, lastUnsettled);
                     if (firstUnsettled == null) {
                         firstUnsettled = region;

@@ -103,6 +103,22 @@ final class LostSegmentsTest {
                         ChunkException.class, e -> assertThat(e.error()).isEqualTo(error));
     }
 
+    @Test
+    void laterWritesDoNotHideThatAFileWasCutOff() throws Exception {
+        put(0, 1);
+        String path = fileOf(store.address(0));
+        Loss.CUT_OFF.strike(files, path);
+        long number = 0;
+        while (fileOf(store.address(number)).equals(path)) {
+            store.put(store.address(++number), OpenStore.bytes(number, 100));
+        }
+
+        restart();
+
+        assertThat(has(0)).isFalse();
+        assertVolumeIsInDoubt();
+    }
+
     @ParameterizedTest
     @EnumSource
     void aStartCountsTheChunksOfAFullSegmentAsMissing(Loss loss) throws Exception {
