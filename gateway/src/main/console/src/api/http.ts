@@ -31,6 +31,9 @@ export class Refusal extends Error {
   }
 }
 
+/** The response is not the server's whole answer, so the outcome of the request is unknown. */
+export class BrokenResponse extends Error {}
+
 export function isRefusal(error: unknown, ...codes: string[]): error is Refusal {
   return error instanceof Refusal && (codes.length === 0 || codes.includes(error.code));
 }

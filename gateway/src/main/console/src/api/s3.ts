@@ -1,6 +1,6 @@
 import { md5 } from "@noble/hashes/legacy.js";
-import { base, type Permission, Refusal, SESSION_HEADER, send } from "./http";
-import { parseXml, text } from "./xml";
+import { BrokenResponse, base, type Permission, Refusal, SESSION_HEADER, send } from "./http";
+import { isWhole, parseXml, text } from "./xml";
 
 export interface S3Target {
   bucket?: string;
@@ -62,9 +62,13 @@ export async function s3(call: S3Call): Promise<Response> {
 
 /** Calls S3 and returns the root element of the response. Copies and completions can report an error with status 200. */
 export async function s3Xml(call: S3Call): Promise<Element> {
-  const response = await s3(call);
+  return rootOf(await s3(call), call);
+}
+
+export async function rootOf(response: Response, call: S3Call): Promise<Element> {
   const body = await response.text();
   const root = parseXml(body);
+  if (!isWhole(root)) throw new BrokenResponse();
   if (root.localName === "Error") {
     throw s3Refusal(500, body, response.headers.get("x-amz-request-id"), permissionFor(call.action, call));
   }

@@ -5,6 +5,11 @@ export function parseXml(document: string): Element {
   return new DOMParser().parseFromString(document.replace(FORBIDDEN, "\ufffd"), "application/xml").documentElement;
 }
 
+/** A proxy can pass on a response that broke off as if it had ended, or send a page of its own. Both have status 200. */
+export function isWhole(root: Element): boolean {
+  return root.localName !== "html" && !root.ownerDocument.querySelector("parsererror");
+}
+
 export function children(parent: Element | undefined, name: string): Element[] {
   return [...(parent?.children ?? [])].filter((element) => element.localName === name);
 }

@@ -1,7 +1,6 @@
 import { admin, answer } from "../api/admin";
 import { isRefusal } from "../api/http";
-import { s3 } from "../api/s3";
-import { parseXml } from "../api/xml";
+import { rootOf, s3 } from "../api/s3";
 import { shell } from "../ui/Command";
 import { asXml, fromXml } from "./documents";
 
@@ -52,8 +51,9 @@ export function inS3<T extends object>(subresource: Subresource): Store<T> {
     reversible,
     async read(bucket) {
       try {
-        const response = await s3({ method: "GET", bucket, query, action: `s3:Get${action}` });
-        const document = root ? fromXml(parseXml(await response.text())) : await response.json();
+        const call = { method: "GET", bucket, query, action: `s3:Get${action}` } as const;
+        const response = await s3(call);
+        const document = root ? fromXml(await rootOf(response, call)) : await response.json();
         const value = header && response.headers.get(header[0]);
         return value && value !== header[1] ? { ...document, [memberFor(header[0])]: value } : document;
       } catch (error) {

@@ -2,7 +2,7 @@ import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { CircleAlert } from "lucide-react";
 import { useState } from "react";
 import { useAdmin } from "../api/admin";
-import { isRefusal, type Permission } from "../api/http";
+import { BrokenResponse, isRefusal, type Permission } from "../api/http";
 import { common } from "./texts";
 
 /** The cause of a failure as one sentence. */
@@ -12,6 +12,7 @@ export function causeOf(error: unknown): string {
       ? error.message.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase())
       : common.answeredWith(error.status);
   }
+  if (error instanceof BrokenResponse) return common.brokenResponse;
   if (error instanceof TypeError && /fetch|network|load failed/i.test(error.message)) return common.unreachable;
   return error instanceof Error ? error.message : String(error);
 }

@@ -1,7 +1,7 @@
 import { untilSignedIn } from "../api/expiry";
 import { isRefusal } from "../api/http";
 import { permissionFor, s3Headers, s3Refusal, s3Url } from "../api/s3";
-import { parseXml } from "../api/xml";
+import { isWhole, parseXml } from "../api/xml";
 import { bytes } from "../language/format";
 import { t } from "./texts";
 import type { Upload } from "./upload";
@@ -118,12 +118,13 @@ async function attempt(upload: Upload, call: Call, signal: AbortSignal): Promise
 
 function check(upload: Upload, { method, body }: Call, xhr: XMLHttpRequest) {
   if (xhr.status === 0) throw new Interrupted(t.interrupted);
-  if (xhr.status < 300 && method !== "POST") return;
+  // A proxy's sign-in page has status 200 too, but only the store answers a stored body with an ETag.
+  if (xhr.status < 300 && (method === "PUT" ? xhr.getResponseHeader("ETag") : method !== "POST")) return;
   // A slow completion begins its answer with status 200, and may end it with an error or break off.
   const root = parseXml(xhr.responseText);
   const isS3Error = root.localName === "Error";
   if (xhr.status < 300 && !isS3Error) {
-    if (root.localName.endsWith("MultipartUploadResult") && !root.querySelector("parsererror")) return;
+    if (root.localName.endsWith("MultipartUploadResult") && isWhole(root)) return;
     throw new Interrupted(t.interrupted);
   }
   if (xhr.status === 413 && !isS3Error) throw new Error(t.proxyLimit(bytes(new Blob([body ?? ""]).size)));

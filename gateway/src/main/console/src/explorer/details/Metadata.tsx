@@ -4,7 +4,7 @@ import { shell } from "../../ui/Command";
 import { FormDialog } from "../../ui/Dialog";
 import { common } from "../../ui/texts";
 import { Facts } from "../../ui/values";
-import { copyFile, keptHeaders } from "../store/copying";
+import { keptHeaders, replaceAttributes } from "../store/copying";
 import { type Head, METADATA, type Pair, type Place } from "../store/objects";
 import { t } from "../texts";
 import { hasRepeatedName, PairsInput } from "./PairsInput";
@@ -77,7 +77,7 @@ function MetadataDialog({ place, file, onClose }: { place: Place; file: Head; on
       submit={common.save}
       disabled={hasRepeatedName(metadata)}
       command={command}
-      onSubmit={() => copyFile(place, file, place, { overwrite: true, attributes })}
+      onSubmit={() => replaceAttributes(place, file, attributes)}
       onClose={onClose}
     >
       {EDITED_HEADERS.map((label, index) => {

@@ -40,13 +40,18 @@ function TagsDialog({ place, before, onClose }: { place: Place; before: Pair[]; 
   const [tags, setTags] = useState<Pair[]>(before.length ? before : [["", ""]]);
   const set = tags.map(([Key, Value]) => ({ Key, Value }));
   const body = toXml("Tagging", { TagSet: { Tag: set } });
+  const save = async () => {
+    // S3 has no conditional write for tags.
+    if (JSON.stringify(await tagsOf(place)) !== JSON.stringify(before)) throw new Error(t.changedMeanwhile);
+    await s3({ method: "PUT", ...place, query: { tagging: "" }, body, action: "s3:PutObjectTagging" });
+  };
   return (
     <FormDialog
       title={t.editTags}
       submit={common.save}
       disabled={hasRepeatedName(tags)}
       command={shell("aws s3api put-object-tagging", awsTarget(place), "--tagging", JSON.stringify({ TagSet: set }))}
-      onSubmit={() => s3({ method: "PUT", ...place, query: { tagging: "" }, body, action: "s3:PutObjectTagging" })}
+      onSubmit={save}
       onClose={onClose}
     >
       <PairsInput pairs={tags} onChange={setTags} add={t.addTag} />

@@ -18,14 +18,17 @@ interface Options {
   overwrite: boolean;
   /** Replace the content headers and the metadata of the source. */
   attributes?: Record<string, string>;
+  /** The ETag that the target must still have when the copy replaces it. */
+  replaces?: string;
   job?: Job;
 }
 
-function unlessExists({ overwrite }: Options): Record<string, string> {
+function targetCondition({ overwrite, replaces }: Options): Record<string, string> {
+  if (replaces) return { "If-Match": replaces };
   return overwrite ? {} : { "If-None-Match": "*" };
 }
 
-export function copySource({ bucket, key, versionId }: Place): string {
+function copySource({ bucket, key, versionId }: Place): string {
   const version = versionId ? `?versionId=${versionId}` : "";
   return `${encodeURIComponent(bucket)}/${encodeURIComponent(key)}${version}`;
 }
@@ -45,7 +48,7 @@ export async function copyFile(from: Place, source: Head, to: Place, options: Op
   const origin = { "x-amz-copy-source": copySource(from), "x-amz-copy-source-if-match": source.etag };
   const kept = keptHeaders(source, from.bucket === to.bucket);
   const replaced = options.attributes && { ...options.attributes, "x-amz-metadata-directive": "REPLACE" };
-  const headers = { ...origin, ...kept, ...replaced, ...unlessExists(options) };
+  const headers = { ...origin, ...kept, ...replaced, ...targetCondition(options) };
   try {
     await s3Xml({ method: "PUT", ...to, headers, action: WRITE });
   } catch (error) {
@@ -61,6 +64,17 @@ export async function copyFile(from: Place, source: Head, to: Place, options: Op
       options,
     );
   }
+}
+
+function explainConflict(error: unknown): never {
+  throw isRefusal(error, "PreconditionFailed") ? new Error(t.changedMeanwhile) : error;
+}
+
+/** Copies a file onto itself. No condition of S3 covers another's edit of the attributes, so they are compared first. */
+export async function replaceAttributes(place: Place, file: Head, attributes: Record<string, string>) {
+  const present = await head(place);
+  if (JSON.stringify(present.attributes) !== JSON.stringify(file.attributes)) throw new Error(t.changedMeanwhile);
+  await copyFile(place, file, place, { overwrite: true, replaces: file.etag, attributes }).catch(explainConflict);
 }
 
 async function copyInParts(
@@ -88,7 +102,7 @@ async function copyInParts(
       parts.push({ PartNumber: number, ETag: text(part, "ETag") });
     }
     const body = toXml("CompleteMultipartUpload", { Part: parts });
-    await s3Xml({ ...call, method: "POST", query: { uploadId }, headers: unlessExists(options), body });
+    await s3Xml({ ...call, method: "POST", query: { uploadId }, headers: targetCondition(options), body });
   } catch (error) {
     await Promise.allSettled([s3({ ...call, method: "DELETE", query: { uploadId } })]);
     throw error;
@@ -97,7 +111,7 @@ async function copyInParts(
 
 /** Returns false where RenameObject is not offered, or cannot reach the new key. */
 async function rename(from: Place, to: Place, options: Options): Promise<boolean> {
-  const headers = { "x-amz-rename-source": encodeURIComponent(from.key), ...unlessExists(options) };
+  const headers = { "x-amz-rename-source": encodeURIComponent(from.key), ...targetCondition(options) };
   try {
     await s3({ method: "PUT", ...to, query: { renameObject: "" }, headers, action: WRITE });
     return true;
@@ -122,9 +136,12 @@ export function newKey({ from, to }: Transfer, key: string): string {
   return to + key.slice(from.length);
 }
 
-/** Whether a new key would replace a source, or lie in a folder that is being read. */
+/** Whether a new key would replace a source, or lie in a folder that is being read. Some profiles ignore the case of a bucket's name. */
 export function hitsSource({ bucket, toBucket, entries }: Transfer, key: string): boolean {
-  return bucket === toBucket && entries.some((entry) => (entry.folder ? key.startsWith(entry.key) : key === entry.key));
+  return (
+    bucket.toLowerCase() === toBucket.toLowerCase() &&
+    entries.some((entry) => (entry.folder ? key.startsWith(entry.key) : key === entry.key))
+  );
 }
 
 /** Moves or copies one file. The source is deleted only after its copy is complete, and only if it is unchanged. */
@@ -138,7 +155,7 @@ export async function transferFile(transfer: Transfer, file: Entry, job?: Job) {
     deleteOne(from.bucket, from, {
       "If-Match": etag,
       "x-amz-if-match-last-modified-time": new Date(modified).toUTCString(),
-    });
+    }).catch(explainConflict);
   // The top of a bucket needs no marker, and a folder that exists needs no second one.
   if (to.key === "" && isFolderMarker(file)) return void (await removeSource(await head(from)));
   let source: Head;

@@ -86,6 +86,7 @@ export const de: typeof en = {
   transferNote: "Der Server erledigt die Arbeit. Ältere Versionen bleiben am alten Pfad.",
   intoItself: "Das Ziel liegt innerhalb der Quelle.",
   targetExists: "Eine Datei mit dem neuen Namen existiert bereits.",
+  changedMeanwhile: "Jemand hat diese Datei inzwischen geändert, daher bleibt sie, wie sie ist.",
   moving: "Verschieben läuft",
   copying: "Kopieren läuft",
   movedFiles: (n) => `${files(n)} verschoben.`,

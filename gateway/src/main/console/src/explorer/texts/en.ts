@@ -82,6 +82,7 @@ export const en = {
   transferNote: "The server does the work. Older versions stay at the old path.",
   intoItself: "The target lies within the source.",
   targetExists: "A file with the new name already exists.",
+  changedMeanwhile: "Somebody has changed this file in the meantime, so it was left as it is.",
   moving: "Moving",
   copying: "Copying",
   movedFiles: (n: number) => `Moved ${files(n)}.`,

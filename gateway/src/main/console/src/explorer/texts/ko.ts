@@ -82,6 +82,7 @@ export const ko: typeof en = {
   transferNote: "작업은 서버에서 처리됩니다. 이전 버전은 원래 경로에 남습니다.",
   intoItself: "대상이 원본 안에 있습니다.",
   targetExists: "같은 이름의 파일이 이미 있습니다.",
+  changedMeanwhile: "그사이에 다른 사람이 이 파일을 변경하여 그대로 두었습니다.",
   moving: "이동 중",
   copying: "복사 중",
   movedFiles: (n) => `${files(n)}를 이동했습니다.`,

@@ -22,6 +22,7 @@ export const de: typeof en = {
   failed: "Die Anfrage ist fehlgeschlagen",
   refused: "Die Anfrage wurde abgelehnt",
   unreachable: "Der Server ist nicht erreichbar. Prüfen Sie die Verbindung.",
+  brokenResponse: "Die Antwort war unvollständig, daher ist das Ergebnis unbekannt.",
   answeredWith: (status) => `Der Server oder ein Proxy hat mit Status ${status} geantwortet.`,
   notAddressable: (name) =>
     `Ein Browser kann den Namen „${name}“ nicht adressieren. Verwenden Sie dafür die Kommandozeile.`,

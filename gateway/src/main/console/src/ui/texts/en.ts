@@ -21,6 +21,7 @@ export const en = {
   failed: "The request failed",
   refused: "The request was refused",
   unreachable: "The server cannot be reached. Check the connection.",
+  brokenResponse: "The response was incomplete, so the outcome is unknown.",
   answeredWith: (status: number) => `The server or a proxy answered with status ${status}.`,
   notAddressable: (name: string) => `A browser cannot address the name “${name}”. Use the command line for it.`,
   requestId: "Request id",

@@ -22,6 +22,7 @@ export const ko: typeof en = {
   failed: "요청에 실패했습니다",
   refused: "요청이 거부되었습니다",
   unreachable: "서버에 연결할 수 없습니다. 연결을 확인하세요.",
+  brokenResponse: "응답이 불완전하여 결과를 알 수 없습니다.",
   answeredWith: (status) => `서버 또는 프록시가 상태 ${status}(으)로 응답했습니다.`,
   notAddressable: (name) => `브라우저에서는 “${name}” 이름을 지정할 수 없습니다. 명령줄을 사용하세요.`,
   requestId: "요청 ID",

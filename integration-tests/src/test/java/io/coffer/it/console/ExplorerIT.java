@@ -7,6 +7,7 @@ import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Request;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import io.coffer.common.suite.Suite;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -170,6 +172,34 @@ class ExplorerIT {
             assertThat(keys()).containsExactly("new/a", "new/b");
             assertThat(store.request("GET", "/" + other + "/old/b").send().text())
                     .isEqualTo("2");
+        }
+    }
+
+    @Test
+    void aCopyThatBreaksOffAndAStaleEditLoseNothing() {
+        put("only", "first");
+        String other = store.newBucket();
+        try (Console console = CHROMIUM.signedIn(store).go("/buckets/" + bucket)) {
+            // A proxy passes this on if the gateway ends during a slow copy.
+            var begun = new Route.FulfillOptions().setBody("<?xml version='1.0'?>  ");
+            console.page().route(Pattern.compile("/s3/" + other), route -> route.fulfill(begun));
+            console.choose("only", "Rename or move");
+            console.field("Bucket").fill(other);
+            console.button("Move").click();
+            assertThat(console.text("The response was incomplete")).isVisible();
+            assertThat(content("only")).isEqualTo("first");
+            console.button("Cancel").click();
+
+            console.link("only").click();
+            console.button("Edit metadata").click();
+            console.field("Cache-Control").fill("no-cache");
+            put("only", "first", "text/csv");
+            console.button("Save").click();
+            assertThat(console.text("Somebody has changed this file")).isVisible();
+            assertThat(store.s3()
+                            .headObject(head -> head.bucket(bucket).key("only"))
+                            .contentType())
+                    .isEqualTo("text/csv");
         }
     }
 

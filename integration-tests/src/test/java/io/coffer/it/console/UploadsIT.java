@@ -137,6 +137,19 @@ final class UploadsIT {
 
     @Test
     @Tag(Suite.CI)
+    void aProxysOwnPageDoesNotCountAsAnUpload() throws Exception {
+        Path file = randomFile("diverted.bin", 1);
+        try (Console console = open()) {
+            var signInPage = new Route.FulfillOptions().setBody("<html>Sign in</html>");
+            once(console, Pattern.compile("diverted.bin"), route -> route.fulfill(signInPage));
+            choose(console, "Files", file);
+            assertThat(console.text("1 file uploaded")).isVisible();
+        }
+        assertStored("diverted.bin", file);
+    }
+
+    @Test
+    @Tag(Suite.CI)
     void afterAReloadOnlyMissingAndChangedPartsAreSent() throws Exception {
         store.s3().putBucketVersioning(put -> put.bucket(bucket).versioningConfiguration(to -> to.status("Enabled")));
         store.s3()
