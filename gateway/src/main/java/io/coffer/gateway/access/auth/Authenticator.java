@@ -7,6 +7,7 @@ import io.coffer.gateway.access.request.Request;
 import io.coffer.gateway.access.request.SenderCheck;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.http.Headers;
 import io.coffer.gateway.core.sender.Identity;
 import io.coffer.gateway.core.switches.SwitchSource;
 import io.coffer.gateway.core.switches.Switches;
@@ -64,6 +65,14 @@ public final class Authenticator implements SenderCheck {
     /** Whether the request carries a signature in its query, as a presigned link does. */
     public static boolean isPresigned(Request request) {
         return V4Claim.isIn(request.query()) || V2Verifier.isIn(request.query());
+    }
+
+    /** The headers of a browser session's request as policies see them: signed by version 4 in the header, whatever the browser has sent. */
+    public static Headers ofSession(Headers sent) {
+        return new Headers.Builder()
+                .addAll(sent.without("authorization"::equals))
+                .add("Authorization", V4Claim.ALGORITHM)
+                .build();
     }
 
     /** The service that a signature of version 4 in the header names; empty if there is no such signature. */

@@ -2,6 +2,7 @@ package io.coffer.gateway.access.auth;
 
 import io.coffer.gateway.access.request.QueryParameters;
 import io.coffer.gateway.access.request.Request;
+import io.coffer.gateway.core.audit.Redaction;
 import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.http.Header;
 import io.coffer.gateway.core.http.Headers;
@@ -31,6 +32,22 @@ final class CanonicalRequest {
      * @param payload the value of {@code x-amz-content-sha256}
      */
     static String of(Request request, List<String> signedHeaders, String payload) {
+        return of(request, request.headers(), signedHeaders, payload);
+    }
+
+    /**
+     * The same for an error response, without the values of cookies. Browsers send the console's cookie to every port of its host, where a stored
+     * page could name it as a signed header and read the response.
+     */
+    static String shown(Request request, List<String> signedHeaders, String payload) {
+        Headers headers = new Headers.Builder()
+                .addAll(request.headers().without("cookie"::equals))
+                .addIfPresent("Cookie", request.headers().contains("Cookie") ? Redaction.HIDDEN : null)
+                .build();
+        return of(request, headers, signedHeaders, payload);
+    }
+
+    private static String of(Request request, Headers headers, List<String> signedHeaders, String payload) {
         StringBuilder out = new StringBuilder(TYPICAL_LENGTH);
         out.append(request.method()).append('\n');
         out.append(UriEncoding.path(request.path())).append('\n');
@@ -38,7 +55,7 @@ final class CanonicalRequest {
         out.append('\n');
         for (String name : signedHeaders) {
             out.append(name).append(':');
-            appendValues(out, request.headers(), name);
+            appendValues(out, headers, name);
             out.append('\n');
         }
         out.append('\n');

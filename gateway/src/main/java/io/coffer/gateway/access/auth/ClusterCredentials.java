@@ -4,6 +4,7 @@ import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.identity.IdentityChangesReply;
 import io.coffer.common.metadata.identity.IdentityQuery;
+import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.gateway.access.share.Party;
 import io.coffer.gateway.access.share.PolicyCounts;
@@ -168,6 +169,20 @@ public final class ClusterCredentials implements CredentialSource {
     @Override
     public Optional<Session> readSession(String token, SessionTokens.Use use) {
         return tokens.open(token, use);
+    }
+
+    /** Whether the key or person behind a request is still valid, with its account and tenant. For work that outlasts its signature or token. */
+    public boolean stands(Lineage lineage) throws RequestException {
+        if (lineage.accessKey().isEmpty()) {
+            Session endless = new Session(
+                    "", "", lineage.account(), "", 0, false, 0, Long.MAX_VALUE, Session.Terms.NONE, lineage);
+            return loader.session(endless).credential() != null;
+        }
+        return find(lineage.accessKey()).stream()
+                .flatMap(found -> found.signing(clock.millis()).stream())
+                .anyMatch(one -> one.enabled()
+                        && one.account().enabled()
+                        && one.identity().standing().lineage().equals(lineage));
     }
 
     private @Nullable Entry believed(Object name, long now) {

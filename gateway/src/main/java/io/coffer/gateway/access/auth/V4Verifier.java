@@ -150,8 +150,11 @@ final class V4Verifier {
         String stringToSign = stringToSign(time, scope, canonical);
         SigningKeys.Signer signer = signingKeys.signer(scope, candidates, stringToSign, claim.signature());
         if (signer == null || !claim.headersAreCanonical()) {
-            RequestException mismatch =
-                    AuthErrors.mismatch(scope.accessKey(), stringToSign, claim.signature(), canonical);
+            RequestException mismatch = AuthErrors.mismatch(
+                    scope.accessKey(),
+                    stringToSign,
+                    claim.signature(),
+                    CanonicalRequest.shown(request, claim.signedHeaders(), payload));
             if (request.method().equals("GET")) {
                 String ofHead = stringToSign(time, scope, AuthErrors.asHead(canonical));
                 if (signingKeys.signer(scope, candidates, ofHead, claim.signature()) != null) {

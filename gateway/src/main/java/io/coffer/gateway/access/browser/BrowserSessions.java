@@ -115,7 +115,13 @@ public final class BrowserSessions {
 
     /** Ends a session with all its tokens. */
     public void end(SignedIn current) throws RefusedException, RequestException {
-        signOuts.add(current.session(), clock.millis() + settings.sessionLife().toMillis());
+        Session session = current.session();
+        // The token may come from a time or a gateway with a longer life for sessions.
+        signOuts.add(
+                session,
+                Math.max(
+                        session.expiresMillis(),
+                        clock.millis() + settings.sessionLife().toMillis()));
     }
 
     private SignedIn issue(String id, long signedInMillis, Lineage lineage, Session.Terms terms)

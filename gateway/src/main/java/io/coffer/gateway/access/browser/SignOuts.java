@@ -12,20 +12,24 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The sessions of each account that were ended before their tokens expire. Each account has a bounded list of its own, so that no user can
- * affect another account. See {@code docs/internals/formats/sign-ins.md}. Thread-safe.
+ * The sessions of each account that were ended before their tokens expire. Each account has a bounded list of its own, in which the user and
+ * key with most entries give way first, so that nobody's sign-outs end the sessions of others. See {@code docs/internals/formats/sign-ins.md}. Thread-safe.
  */
 final class SignOuts {
     static final int MAX_SESSIONS = 500;
 
-    /** Stands for all sessions. */
+    /** As the last part of a path, it stands for all sessions under the other parts. */
     private static final String ALL = "*";
 
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(15);
@@ -45,7 +49,20 @@ final class SignOuts {
     boolean contains(Session session) throws RequestException {
         Map<String, Long> ended =
                 recent.get(session.account(), () -> of(session.account()).read().value());
-        return ended.containsKey(session.accessKey()) || session.expiresMillis() < ended.getOrDefault(ALL, 0L);
+        return !ended.isEmpty()
+                && (ended.containsKey(ofKey(session) + session.accessKey())
+                        || Stream.of("", ofUser(session), ofKey(session))
+                                .anyMatch(prefix -> session.expiresMillis() < ended.getOrDefault(prefix + ALL, 0L)));
+    }
+
+    private static String ofUser(Session session) {
+        return session.lineage().entity() + '/';
+    }
+
+    private static String ofKey(Session session) {
+        return ofUser(session)
+                + Integer.toHexString(session.lineage().accessKey().hashCode())
+                + '/';
     }
 
     /** The next answer about this account is a current one. */
@@ -58,19 +75,36 @@ final class SignOuts {
         of(session.account()).update(stored -> {
             Map<String, Long> ended = new HashMap<>(stored);
             ended.values().removeIf(until -> until + CLOCK_SKEW.toMillis() < clock.millis());
-            ended.put(session.accessKey(), untilMillis);
+            ended.put(ofKey(session) + session.accessKey(), untilMillis);
             while (ended.size() > MAX_SESSIONS) {
-                // The oldest entry makes room by ending every token that is as old. Open pages have newer ones.
-                String oldest = ended.entrySet().stream()
-                        .filter(entry -> !entry.getKey().equals(ALL))
-                        .min(Map.Entry.comparingByValue())
-                        .orElseThrow()
-                        .getKey();
-                ended.merge(ALL, Objects.requireNonNull(ended.remove(oldest)) + 1, Math::max);
+                makeRoom(ended, "");
             }
             return Map.copyOf(ended);
         });
         refresh(session.account());
+    }
+
+    /** The oldest entry of the largest branch under a prefix makes room by ending every token of that branch that is as old. Open pages have newer ones. */
+    private static void makeRoom(Map<String, Long> ended, String prefix) {
+        List<String> paths = ended.keySet().stream()
+                .filter(path -> path.startsWith(prefix) && !path.equals(prefix + ALL))
+                .toList();
+        Map.Entry<String, Long> largest = Collections.max(
+                paths.stream()
+                        .collect(Collectors.groupingBy(path -> branch(path, prefix), Collectors.counting()))
+                        .entrySet(),
+                Map.Entry.comparingByValue());
+        if (largest.getValue() > 1) {
+            makeRoom(ended, largest.getKey());
+        } else {
+            String oldest = Collections.min(paths, Comparator.comparing(path -> ended.getOrDefault(path, 0L)));
+            ended.merge(prefix + ALL, Objects.requireNonNull(ended.remove(oldest)) + 1, Math::max);
+        }
+    }
+
+    private static String branch(String path, String prefix) {
+        int slash = path.indexOf('/', prefix.length());
+        return slash < 0 ? path : path.substring(0, slash + 1);
     }
 
     private NamedValue<Map<String, Long>, RequestException> of(AccountId account) {

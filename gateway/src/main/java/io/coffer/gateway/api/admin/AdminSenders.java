@@ -33,7 +33,7 @@ record AdminSenders(AdminParts parts) {
         requireOwnSite(headers);
         SignedIn session = parts.browsers().require(headers, secure);
         browser.uses(session);
-        return new Authentication(session.identity(), PayloadCheck.UNSIGNED, headers.without("authorization"::equals));
+        return new Authentication(session.identity(), PayloadCheck.UNSIGNED, Authenticator.ofSession(headers));
     }
 
     /** Links, pictures and videos cannot send a header. A proxy may have asked the browser for a password of its own. */

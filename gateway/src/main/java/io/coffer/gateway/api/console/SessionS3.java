@@ -92,7 +92,7 @@ public final class SessionS3 implements FrontEnd {
             return new Authentication(
                     sessions.require(request.headers(), secure).identity(),
                     PayloadDeclaration.withoutKey(request),
-                    request.headers());
+                    Authenticator.ofSession(request.headers()));
         }
 
         @Override

@@ -14,7 +14,6 @@ public record Occasion(InetAddress address, long millis) {
     private static final int MAX_SAMPLES = 100;
 
     private static final long MILLIS_PER_SECOND = 1000;
-    private static final String READ = "s3:GetObject";
     private static final List<IpRange> ANYWHERE = Stream.of("0.0.0.0/0", "::/0")
             .map(text -> IpRange.parse(text).orElseThrow())
             .toList();
@@ -24,16 +23,22 @@ public record Occasion(InetAddress address, long millis) {
      * instants that it names, so there is a sample behind each of those. Empty if there would be too many, or if a policy treats the address
      * as a text, for which no samples can stand.
      *
+     * @param actions only statements about these count
      * @param policy of the bucket; null if it has none
      * @param range null for all addresses
      */
     public static List<Occasion> samples(
-            Rights rights, @Nullable BucketPolicy policy, @Nullable IpRange range, long first, long last) {
+            Set<String> actions,
+            Rights rights,
+            @Nullable BucketPolicy policy,
+            @Nullable IpRange range,
+            long first,
+            long last) {
         List<IpRange> ranges = range == null ? ANYWHERE : List.of(range);
         Set<InetAddress> addresses = new LinkedHashSet<>();
         ranges.forEach(one -> addresses.add(one.first()));
         Set<Long> times = new LinkedHashSet<>(List.of(first, last));
-        for (Statement statement : aboutReading(rights, policy)) {
+        for (Statement statement : about(actions, rights, policy)) {
             if (takesAddressAsText(statement) && (range == null || !range.isOneAddress())) {
                 return List.of();
             }
@@ -58,7 +63,7 @@ public record Occasion(InetAddress address, long millis) {
                         .toList();
     }
 
-    private static List<Statement> aboutReading(Rights rights, @Nullable BucketPolicy policy) {
+    private static List<Statement> about(Set<String> actions, Rights rights, @Nullable BucketPolicy policy) {
         List<Statements> all = new ArrayList<>();
         for (Match.Source source : Match.Source.values()) {
             rights.policies(source).forEach(held -> all.add(held.statements()));
@@ -68,7 +73,8 @@ public record Occasion(InetAddress address, long millis) {
         }
         return all.stream()
                 .flatMap(statements -> Stream.concat(statements.denials().stream(), statements.permissions().stream()))
-                .filter(statement -> statement.actions().contains(READ) != statement.exceptActions())
+                .filter(statement -> actions.stream()
+                        .anyMatch(action -> statement.actions().contains(action) != statement.exceptActions()))
                 .toList();
     }
 

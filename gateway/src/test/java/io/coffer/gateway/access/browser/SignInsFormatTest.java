@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 final class SignInsFormatTest {
     @Test
     void signOuts() {
-        ByteBuffer golden = StandardCharsets.UTF_8.encode("* 5\nWEB1 1700000000000\n");
-        Map<String, Long> ended = Map.of("WEB1", 1_700_000_000_000L, "*", 5L);
+        ByteBuffer golden = StandardCharsets.UTF_8.encode("* 5\nAIDA1/* 6\nAIDA1/0/WEB1 1700000000000\n");
+        Map<String, Long> ended = Map.of("AIDA1/0/WEB1", 1_700_000_000_000L, "*", 5L, "AIDA1/*", 6L);
         assertThat(SignOuts.encode(ended)).isEqualTo(golden);
         assertThat(SignOuts.decode(golden)).isEqualTo(ended);
     }

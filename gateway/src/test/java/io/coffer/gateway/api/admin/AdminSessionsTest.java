@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.identity.Lineage;
 import io.coffer.common.metadata.identity.Session;
 import io.coffer.common.metadata.identity.User;
 import io.coffer.gateway.access.auth.Secret;
@@ -140,14 +141,7 @@ final class AdminSessionsTest extends TenantsFixture {
 
     @Test
     void aSignOutEndsAllTokensOfOneSessionAtEveryGateway() throws RequestException {
-        BrowserSessions elsewhere = new BrowserSessions(
-                new ConsoleSettings(),
-                metadata,
-                credentials,
-                identities.passwords(),
-                sealer,
-                clock,
-                new SecureRandom());
+        BrowserSessions elsewhere = withLife(new ConsoleSettings().sessionLife());
         String other = signIn(ANN);
         String first = signIn(ANN);
         Headers request = Headers.of("Cookie", browsers.cookie().name() + '=' + first);
@@ -164,8 +158,10 @@ final class AdminSessionsTest extends TenantsFixture {
     }
 
     @Test
-    void manySignOutsReviveNoSessionAndSpareOtherAccounts() throws Exception {
+    void manySignOutsReviveNoSessionAndSpareOtherKeysAndPeople() throws Exception {
         String ofRoot = signIn(pair(ROOT_KEY));
+        String ofLab = signIn(LAB);
+        String ofLogin = signIn(ANN);
         List<String> ended = new ArrayList<>();
         for (int i = 0; i < 510; i++) {
             now++;
@@ -174,7 +170,29 @@ final class AdminSessionsTest extends TenantsFixture {
             ended.add(session.token());
         }
         assertThat(ended).noneMatch(this::works);
-        assertThat(List.of(ofRoot, signIn(ANN))).allMatch(this::works);
+        assertThat(List.of(ofRoot, ofLab, ofLogin, signIn(pair(ann)))).allMatch(this::works);
+    }
+
+    @Test
+    void aSignOutOutlastsATokenFromBeforeTheLifeWasShortened() throws Exception {
+        String token = withLife(Duration.ofHours(6))
+                .withKey(ann.id(), Secret.of(ann.secret()))
+                .token();
+        cookie = token;
+        call("DELETE session");
+        pass(Duration.ofHours(1));
+        cookie = signIn(ANN);
+        call("DELETE session");
+
+        assertThat(works(token)).isFalse();
+    }
+
+    @Test
+    void theOriginOfALoginCanBeCheckedWithoutItsToken() throws RequestException {
+        Lineage login = Lineage.of(annsUser());
+        assertThat(identities.credentials().stands(login)).isTrue();
+        call("POST accounts/lab/users/ann/revoke-sessions");
+        assertThat(identities.credentials().stands(login)).isFalse();
     }
 
     @ParameterizedTest
@@ -266,6 +284,13 @@ final class AdminSessionsTest extends TenantsFixture {
         refused(attempt(LAB), 403, "AccessDenied");
         pass(Duration.ofMinutes(5));
         assertThat(works(signIn(LAB))).isTrue();
+    }
+
+    /** The sessions of another gateway. */
+    private BrowserSessions withLife(Duration life) {
+        ConsoleSettings settings = new ConsoleSettings("", life, Duration.ofHours(12));
+        return new BrowserSessions(
+                settings, metadata, credentials, identities.passwords(), sealer, clock, new SecureRandom());
     }
 
     private void pass(Duration time) {

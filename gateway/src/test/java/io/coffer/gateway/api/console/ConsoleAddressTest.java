@@ -14,6 +14,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +104,20 @@ final class ConsoleAddressTest {
         assertThat(ofPage("PUT", "/s3/photos?x-coffer-key=k", "text").status()).isEqualTo(403);
         store.pass(Duration.ofMinutes(30));
         assertThat(ofPage("GET", "/s3/photos", "").status()).isEqualTo(401);
+    }
+
+    @Test
+    void policiesSeeASessionAsASignatureOfVersion4InTheHeader() throws RequestException {
+        lab.ok("PUT", "/photos/k", "text");
+        String policy = """
+                {"Statement":{"Effect":"Allow","Action":"s3:GetObject","Resource":"*",
+                "Condition":{"StringEquals":{"s3:signatureversion":"AWS4-HMAC-SHA256","s3:authType":"%s"}}}}""";
+        for (String target : List.of("/s3/photos?x-coffer-key=k", "/v1/buckets/photos/object?key=k")) {
+            signIn(policy.formatted("REST-HEADER"));
+            assertThat(ofPage("GET", target, "").status()).as(target).isEqualTo(200);
+            signIn(policy.formatted("POST"));
+            assertThat(ofPage("GET", target, "").status()).as(target).isEqualTo(403);
+        }
     }
 
     @Test

@@ -13,10 +13,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class AdminArchiveTest extends DeliveryFixture {
     private static final String FOLDER = "GET buckets/media/archive?prefix=a/";
@@ -124,6 +127,26 @@ final class AdminArchiveTest extends DeliveryFixture {
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.finished()).isFalse();
         assertThat(answer.text()).doesNotContain(END_OF_DIRECTORY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POST keys/KEY/disable", "POST keys/KEY/rotate", "POST tenants/campus/disable"})
+    void anArchiveEndsWithItsKey(String change) {
+        put("a/two.txt", "2");
+        AtomicBoolean changed = new AtomicBoolean();
+        group.intercept(Interceptor.failing(new RefusedException(Refusal.NO_SPACE, "never thrown"))
+                .when(call -> {
+                    if (call.toString().contains("a/one.txt") && !changed.getAndSet(true)) {
+                        asRoot(change.replace("KEY", lab.id()));
+                        aSecondPasses();
+                    }
+                    return false;
+                }));
+
+        FakeExchange answer = admin(lab, FOLDER);
+
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.finished()).isFalse();
     }
 
     @Test

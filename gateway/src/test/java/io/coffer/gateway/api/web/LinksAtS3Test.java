@@ -95,6 +95,34 @@ final class LinksAtS3Test extends DeliveryFixture {
     }
 
     @Test
+    void aListingIsOpenOnlyWhereItsCreatorMayList() {
+        group.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        aSecondPasses();
+        Key reader = user("reader", """
+                {'Effect':'Allow','Action':['s3:GetObject','s3:ListBucket'],'Resource':'*'},
+                {'Effect':'Deny','Action':'s3:ListBucket','Resource':'*','Condition':{'IpAddress':{'aws:SourceIp':'192.0.2.0/24'}}}""");
+        String create = "POST buckets/media/delivery/links {'prefix':'a/'%s}";
+
+        says(admin(reader, create.formatted(",'listing':true")), 403, "s3:ListBucket");
+        says(admin(reader, create.formatted(",'listing':true,'address':'127.0.0.0/8'")), 200, "/~link/");
+        says(admin(reader, create.formatted("")), 200, "/~link/");
+    }
+
+    /** Browsers send the console's cookie to every port of its host, where a stored page can read the response. */
+    @Test
+    void aWrongSignatureDoesNotRepeatCookies() {
+        String target = "/media/a?X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential=" + lab.id()
+                + "/20270115/us-east-1/s3/aws4_request&X-Amz-Date=20270115T080000Z&X-Amz-Expires=60&X-Amz-Signature="
+                + "0".repeat(64) + "&X-Amz-SignedHeaders=";
+        for (String name : List.of("cookie", "Cookie", "cook%C4%B1e")) {
+            FakeExchange answer = open(target + name + "%3Bhost", "Cookie", "session=zzzz");
+            assertThat(answer.status()).isIn(400, 403);
+            assertThat(answer.text()).as(name).doesNotContain("zzzz", "7a 7a");
+        }
+        says(open(target + "cookie%3Bhost", "Cookie", "session=zzzz"), 403, "cookie:[hidden]");
+    }
+
+    @Test
     void onlyALinkWithAListingShowsNames() throws Exception {
         put("a/", "");
         put("a/sub/<two>.txt", "two");
@@ -120,6 +148,7 @@ final class LinksAtS3Test extends DeliveryFixture {
                 {'Effect':'Allow','Action':'s3:GetObject','Resource':'*'},
                 {'Effect':'Allow','Action':'s3:ListBucket','Resource':'*','Condition':{'StringLike':{'s3:prefix':'ab/*'}}}""");
         says(admin(reader, create), 403, "s3:ListBucket");
+        says(admin(reader, create.replace("links ", "links?prefix=ab/ ")), 403, "s3:ListBucket");
         says(admin(reader, create.replace("'a/'", "'/'")), 403, "s3:ListBucket");
         says(admin(reader, create.replace("'a/'", "'ab/'")), 200, "/~link/");
     }

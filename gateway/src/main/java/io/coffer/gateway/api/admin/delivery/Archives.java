@@ -10,6 +10,7 @@ import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminRequest;
 import io.coffer.gateway.api.admin.route.Download;
 import io.coffer.gateway.api.admin.route.NamedBuckets;
+import io.coffer.gateway.core.cache.Recent;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.header.HttpDate;
 import io.coffer.gateway.core.header.Keys;
@@ -93,6 +94,7 @@ final class Archives {
         private final Bucket bucket;
         private final String prefix;
         private final DocumentMemory.Share share;
+        private long callerCheckedMillis;
 
         /** The keys without the prefix. */
         private final Set<String> paths = new LinkedHashSet<>();
@@ -101,6 +103,7 @@ final class Archives {
             this.request = request;
             this.bucket = bucket;
             this.prefix = prefix;
+            this.callerCheckedMillis = request.signed().nowMillis();
             this.share = memory.share(Party.of(request.caller().identity()));
         }
 
@@ -157,6 +160,7 @@ final class Archives {
             Map<String, String> skipped = new LinkedHashMap<>();
             try (ZipSink zip = new ZipSink(sink)) {
                 for (String path : paths) {
+                    requireCaller();
                     try {
                         write(zip, names, path);
                     } catch (AdminException e) {
@@ -173,6 +177,24 @@ final class Archives {
                 }
                 zip.finish();
             }
+        }
+
+        /** An archive can take hours, and must not open further objects for a caller who was locked out meanwhile. */
+        private void requireCaller() throws IOException {
+            long now = parts.clock().millis();
+            if (Math.abs(now - callerCheckedMillis) < Recent.MAX_AGE_MILLIS) {
+                return;
+            }
+            try {
+                if (!parts.identities()
+                        .credentials()
+                        .stands(request.caller().identity().standing().lineage())) {
+                    throw new IOException("the key, user, account or tenant of an archive's caller is no longer valid");
+                }
+            } catch (RequestException e) {
+                throw new IOException("the caller of an archive cannot be checked", e);
+            }
+            callerCheckedMillis = now;
         }
 
         private void write(ZipSink zip, ArchiveNames names, String path)

@@ -162,10 +162,14 @@ final class Callers {
 
         /** Whether the caller may list all keys under a prefix. Policies see the query of that listing, and not the request's own. */
         boolean lists(String prefix) throws RequestException {
+            return lists(prefix, signed.peer(), signed.nowMillis());
+        }
+
+        private boolean lists(String prefix, ClientInfo peer, long millis) throws RequestException {
             Authentication who = new Authentication(signed.identity(), signed.payload(), signed.headers());
             Request listing = signed.withQuery(
                             new QueryParameters(List.of(new QueryParameters.Parameter("prefix", prefix))))
-                    .authenticated(signed.id(), who, signed.peer(), signed.nowMillis())
+                    .authenticated(signed.id(), who, peer, millis)
                     .with(switches);
             if (isFullOperator() && !isOfOwner()) {
                 return !isDenied(LIST, null);
@@ -200,6 +204,7 @@ final class Callers {
             }
             Authentication who = new Authentication(signed.identity(), signed.payload(), signed.headers());
             List<Occasion> occasions = Occasion.samples(
+                    pass.listing() ? Set.of(READ, LIST) : Set.of(READ),
                     signed.identity().rights(),
                     parts.resources().policy(bucket),
                     IpRange.parse(pass.address()).orElse(null),
@@ -214,6 +219,9 @@ final class Callers {
                 if (!(pass.folder()
                         ? folders.mayReadAll(use, bucket, pass.path())
                         : folders.mayReadWhateverIsAt(use, bucket, pass.path()))) {
+                    return false;
+                }
+                if (pass.listing() && !lists(pass.path(), peer, occasion.millis())) {
                     return false;
                 }
             }

@@ -186,7 +186,8 @@ final class LinkOperations {
         Pass pass = new Pass(path, folder, end, address, request.flag("shared"), managedKeys, listing);
         if (!call.couldUse(pass)) {
             throw Callers.lacking(
-                    "s3:GetObject from every address that may use the link, until it ends, whatever the object's tags and grants");
+                    (listing ? "s3:ListBucket and " : "")
+                            + "s3:GetObject from every address that may use the link, until it ends, whatever the object's tags and grants");
         }
         return pass;
     }
@@ -196,7 +197,7 @@ final class LinkOperations {
         if (!folder) {
             throw AdminException.invalid("only a link to a folder can have a 'listing'");
         }
-        if (!call.mayKnowWhatIsMissing(prefix)) {
+        if (!call.lists(prefix)) {
             throw Callers.lacking("s3:ListBucket with the folder as the prefix");
         }
         if (!parts.metadata().hasReached(KnownVersions.DISK_FAULTS)) {
