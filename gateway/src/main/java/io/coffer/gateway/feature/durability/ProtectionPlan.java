@@ -84,7 +84,7 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
         List<String> notes = new ArrayList<>();
         if (large.writeQuorum() < large.width()) {
             notes.add(
-                    "A write counts when %d of its %d %s are durable. Until the rest is made good, it bears %s in place of %d."
+                    "A write counts when %d of its %d %s are durable. Until the rest are written, it tolerates %s instead of %d."
                             .formatted(
                                     large.writeQuorum(),
                                     large.width(),
@@ -102,7 +102,7 @@ public record ProtectionPlan(List<String> lacks, Optional<Outlook> outlook) {
         int needed = large.losses() >= 2 ? GroupSize.FOR_TWO_LOSSES : large.losses() == 1 ? GroupSize.FOR_ONE_LOSS : 1;
         if (!layout.isOneProcess() && layout.metadataMembers() < needed) {
             notes.add(
-                    "The metadata bear fewer losses than the data: with %d metaservers the groups would grow to %d members."
+                    "The metadata tolerate fewer failures than the data: with %d metaservers the groups would grow to %d members."
                             .formatted(needed, needed));
         }
         notes.add(Durability.ASSUMPTIONS);

@@ -10,10 +10,12 @@ import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
+import io.coffer.common.id.GroupId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -22,18 +24,20 @@ import java.util.stream.Stream;
  * counts only the copies that are complete and reachable at present.
  *
  * @param present the domains that have working disks
+ * @param limitedByMetadata whether the volumes alone would tolerate more
  */
-public record Tolerance(FailureDomain level, int present, int failures) {
+public record Tolerance(FailureDomain level, int present, int failures, boolean limitedByMetadata) {
     private static final List<FailureDomain> LEVELS =
             List.of(FailureDomain.DISK, FailureDomain.HOST, FailureDomain.RACK, FailureDomain.SITE);
 
     /**
      * Covers disks and hosts, and racks and sites if the cluster has several.
      *
+     * @param silent the metadata groups that do not answer, whatever the map says of their members
      * @param copied whether every directory of a single-node deployment has a copy of the metadata
      * @param damaged whether single chunks await repair; their volumes are unknown, so every volume counts with one member less
      */
-    public static List<Tolerance> of(ClusterMap map, boolean copied, boolean damaged) {
+    public static List<Tolerance> of(ClusterMap map, Set<GroupId> silent, boolean copied, boolean damaged) {
         FailureDomains domains = new FailureDomains(map);
         List<Disk> working = map.disks().values().stream()
                 .filter(disk -> disk.isInUse(map.nodes().get(disk.node())))
@@ -45,15 +49,19 @@ public record Tolerance(FailureDomain level, int present, int failures) {
                     && map.disks().keySet().stream().map(domain).distinct().count() < 2) {
                 continue;
             }
-            List<Quorum> quorums = new ArrayList<>();
-            map.volumes().values().forEach(volume -> quorums.add(ofVolume(map, volume, domain, damaged ? 1 : 0)));
-            map.groups().values().forEach(group -> quorums.add(ofGroup(map, group, level)));
-            if (map.groups().isEmpty()) {
-                quorums.add(ofCopies(map, working, domain, copied));
-            }
+            List<Quorum> volumes = map.volumes().values().stream()
+                    .map(volume -> ofVolume(map, volume, domain, damaged ? 1 : 0))
+                    .toList();
+            List<Quorum> groups = map.groups().isEmpty()
+                    ? List.of(ofCopies(map, working, domain, copied))
+                    : map.groups().values().stream()
+                            .map(group -> ofGroup(map, group, level))
+                            .toList();
+            int data = Quorum.borneByAll(volumes);
+            int metadata = silent.isEmpty() ? Quorum.borneByAll(groups) : 0;
             int present =
                     (int) working.stream().map(Disk::id).map(domain).distinct().count();
-            all.add(new Tolerance(level, present, Quorum.borneByAll(quorums)));
+            all.add(new Tolerance(level, present, Math.min(data, metadata), metadata < data));
         }
         return all;
     }

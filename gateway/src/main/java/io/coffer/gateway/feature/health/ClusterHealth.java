@@ -44,7 +44,7 @@ public final class ClusterHealth implements Measured {
     private final JobStore<RequestException> jobs;
     private final NamedValue<HeldOrphans, RequestException> orphans;
 
-    /** Null before the first survey. */
+    /** Null before the first survey, and after one that has failed. */
     private volatile @Nullable List<Alarm> latest;
 
     /**
@@ -81,7 +81,7 @@ public final class ClusterHealth implements Measured {
                             kind.severity().name().toLowerCase(Locale.ROOT))
                     .gauge(
                             "coffer.alarms",
-                            "Active alarms of the whole cluster; NaN before the first check",
+                            "Active alarms of the whole cluster; NaN until a check succeeds",
                             () -> count(kind));
         }
     }
@@ -107,6 +107,9 @@ public final class ClusterHealth implements Measured {
             }
         } catch (RequestException _) {
             // The system group has stopped answering during the survey.
+        } catch (RefusedException | RuntimeException e) {
+            latest = null;
+            throw e;
         }
         latest = UNREACHABLE;
         return new Checked(UNREACHABLE, Optional.empty());

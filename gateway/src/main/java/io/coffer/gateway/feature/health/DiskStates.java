@@ -35,10 +35,10 @@ public final class DiskStates {
     /** The cause for which a disk is not healthy, given the report of its node. */
     public static String reason(Disk disk, Optional<List<DiskStatus>> told) {
         if (disk.path().isEmpty()) {
-            return "called lost by an operator; goes when no volume uses it any more";
+            return "declared lost by an operator; it disappears when no volume uses it";
         }
         if (disk.isPlaceholder()) {
-            return "keeps an empty path from becoming a disk after an adoption; call it lost to allow that";
+            return "keeps an empty path from becoming a disk after an adoption; declare it lost to allow that";
         }
         if (told.isEmpty()) {
             return "its node doesn't answer";
@@ -51,6 +51,6 @@ public final class DiskStates {
                 return "replaced by disk " + status.disk();
             }
         }
-        return "not at its path: not mounted, hanging, or it couldn't be opened; see the log of its node";
+        return "not at its path: unmounted, hanging or unreadable; see the log of its node";
     }
 }

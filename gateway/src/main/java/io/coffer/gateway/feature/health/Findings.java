@@ -46,6 +46,6 @@ public record Findings(
     }
 
     public List<Tolerance> tolerance() {
-        return Tolerance.of(map, copied, repair.waitingChunks() > 0);
+        return Tolerance.of(map, silentGroups, copied, repair.waitingChunks() > 0);
     }
 }

@@ -3,6 +3,7 @@ package io.coffer.gateway.feature.health;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.Volume;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +28,7 @@ final class HardwareAlarms {
         HardwareAlarms rules = new HardwareAlarms(found);
         found.map().nodes().values().forEach(rules::node);
         found.disks().forEach(rules::disk);
+        rules.openVolumes();
         rules.fullestDisk();
         rules.forecast();
         return rules.alarms;
@@ -77,6 +79,16 @@ final class HardwareAlarms {
                     disk,
                     "The disk has failed" + because,
                     "Mount a new disk at its path, and declare the old one lost.");
+        }
+    }
+
+    /** A new cluster with too few dataservers has no volume, so no rule about missing copies applies to it. */
+    private void openVolumes() {
+        if (found.map().volumes().values().stream().noneMatch(volume -> volume.state() == Volume.State.OPEN)) {
+            alarms.add(AlarmKind.NO_OPEN_VOLUME.of(
+                    "all buckets",
+                    "No volume accepts data, so only the smallest objects can be written.",
+                    "Add dataservers or disks until they suffice for the protection policy."));
         }
     }
 

@@ -15,7 +15,12 @@ public final class Wording {
     /** A disk with its node and host, such as {@code /mnt/a on data-1 (host h1)}. */
     public static String of(ClusterMap map, Disk disk) {
         Node node = map.nodes().get(disk.node());
-        return disk.path() + " on " + (node == null ? disk.node().toString() : of(node));
+        if (node == null) {
+            return disk.path() + " on " + disk.node();
+        }
+        // A single-node deployment keeps its chunks in a subdirectory of the path that the operator mounts.
+        String path = node.name().isEmpty() ? disk.path().replaceFirst("/disk$", "") : disk.path();
+        return path + " on " + of(node);
     }
 
     /** The node of a single-node deployment has no name. */

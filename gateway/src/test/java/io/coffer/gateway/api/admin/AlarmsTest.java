@@ -21,6 +21,7 @@ import io.coffer.common.metadata.ValueNames;
 import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.value.NamedValue;
+import io.coffer.gateway.feature.durability.Tolerance;
 import io.coffer.gateway.feature.health.Alarm;
 import io.coffer.gateway.feature.health.AlarmKind;
 import io.coffer.gateway.feature.health.CertificateInventory;
@@ -33,6 +34,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,6 +49,7 @@ final class AlarmsTest extends AdminFixture {
     private final List<Disk> disks = new ArrayList<>();
     private final List<Member> members = new ArrayList<>();
     private final List<MetadataGroup> groups = new ArrayList<>();
+    private boolean hasVolume = true;
 
     private static NodeId node(int number) {
         return new NodeId(new UUID(0, number));
@@ -77,7 +80,9 @@ final class AlarmsTest extends AdminFixture {
         finishTheUpgrade();
         Volume volume = new Volume(
                 new VolumeId(1), 1, "replica-3", new ProtectionScheme.Replicated(3), Volume.State.OPEN, members);
-        group.given().map(ClusterMap.of(group.map().revision() + 1, nodes, disks, List.of(volume), groups));
+        group.given()
+                .map(ClusterMap.of(
+                        group.map().revision() + 1, nodes, disks, hasVolume ? List.of(volume) : List.of(), groups));
         return ok("GET", "/v1/health", "");
     }
 
@@ -131,6 +136,20 @@ final class AlarmsTest extends AdminFixture {
     void aHealthyClusterHasNone() {
         expect();
         assertThat(tolerance()).isEqualTo("2 disk, 2 host");
+    }
+
+    @Test
+    void aClusterWithoutVolumesIsNotHealthy() {
+        hasVolume = false;
+        expect(AlarmKind.NO_OPEN_VOLUME);
+        assertThat(tolerance()).isEqualTo("0 disk, 0 host");
+    }
+
+    @Test
+    void aSingleNodeNamesTheDirectoryThatItsOperatorMounts() {
+        nodes.set(0, new Node(node(0), Node.Role.DATASERVER, "", "s/r/h0", "h:1", "", Node.State.UP, false));
+        disks.set(0, new Disk(disk(0), node(0), "/mnt/0/disk", Disk.State.FAILED, 1000, 900));
+        assertThat(report().at("/alarms/0/subject").asString()).isEqualTo("/mnt/0 on this server");
     }
 
     @Test
@@ -213,8 +232,13 @@ final class AlarmsTest extends AdminFixture {
         List<NodeId> voters = List.of(node(4), node(5), node(6));
         voters.forEach(id -> nodes.add(
                 new Node(id, Node.Role.METASERVER, "meta-" + id, "s/r/" + id, "h:1", "h:2", Node.State.UP, false)));
+        assertThat(report().at("/tolerance/0/limitedByMetadata").asBoolean()).isFalse();
         groups.add(new MetadataGroup(GroupId.SYSTEM, voters));
         expect();
+        assertThat(report().at("/tolerance/0/limitedByMetadata").asBoolean()).isTrue();
+        assertThat(Tolerance.of(group.map(), Set.of(GroupId.SYSTEM), true, false))
+                .extracting(Tolerance::failures)
+                .containsExactly(0, 0);
         assertThat(tolerance()).isEqualTo("1 disk, 1 host");
         groups.set(0, groups.getFirst().withBehind(List.of(node(5))));
         expect(AlarmKind.METADATA_DEGRADED);
@@ -288,6 +312,7 @@ final class AlarmsTest extends AdminFixture {
 
     @Test
     void anUpgradeIsUnfinished() {
-        assertThat(ok("GET", "/v1/health", "").at("/alarms/0/kind").asString()).isEqualTo("UPGRADE_UNFINISHED");
+        assertThat(ok("GET", "/v1/health", "").get("alarms").findValuesAsString("kind"))
+                .contains("UPGRADE_UNFINISHED");
     }
 }

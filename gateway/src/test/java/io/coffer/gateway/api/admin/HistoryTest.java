@@ -213,7 +213,7 @@ final class HistoryTest extends AdminFixture {
         assertThat(health.at("/capacity/dailyGrowthBytes").asLong()).isEqualTo(240);
         assertThat(Instant.parse(health.at("/capacity/expectedFull").asString()))
                 .isEqualTo(Instant.ofEpochMilli(now + 20 * DAY));
-        assertThat(health.at("/alarms/0/kind").asString()).isEqualTo("STORE_FULL_SOON");
+        assertThat(health.get("alarms").findValuesAsString("kind")).contains("STORE_FULL_SOON");
     }
 
     @Test

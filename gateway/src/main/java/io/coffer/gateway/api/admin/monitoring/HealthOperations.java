@@ -41,7 +41,10 @@ final class HealthOperations {
             @Meaning("The domains that have working disks.") int present,
 
             @Meaning("How many more of them may fail now while everything stays readable.")
-            int failures) {}
+            int failures,
+
+            @Meaning("Whether the volumes would tolerate more failures than the metadata do.")
+            boolean limitedByMetadata) {}
 
     record CapacityReport(
             @Meaning("The size of the disks that have not failed.")
@@ -95,7 +98,8 @@ final class HealthOperations {
         return new HealthReport(
                 ListedAlarm.of(checked.alarms()),
                 checked.findings().map(Findings::tolerance).orElse(List.of()).stream()
-                        .map(one -> new ToleratedFailures(one.level().toString(), one.present(), one.failures()))
+                        .map(one -> new ToleratedFailures(
+                                one.level().toString(), one.present(), one.failures(), one.limitedByMetadata()))
                         .toList(),
                 checked.findings().map(CapacityReport::of).orElse(null));
     }
