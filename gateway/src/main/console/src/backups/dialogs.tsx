@@ -5,7 +5,7 @@ import { shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { showDone } from "../ui/notices";
 import { TargetFields } from "./TargetFields";
-import { argumentsOf, completed, isMistyped, NO_TARGET, orderOf, type Target } from "./target";
+import { argumentsOf, completed, isMistyped, NO_TARGET, orderOf, programFor, type Target } from "./target";
 import { t } from "./texts";
 
 interface Props {
@@ -28,7 +28,7 @@ export function BackUp({ initial, onClose }: Props) {
       submit={t.backUp}
       disabled={isMistyped(target)}
       onClose={onClose}
-      command={shell("coffer admin backup create", argumentsOf(target), takeOver && "--take-over")}
+      command={shell(`${programFor(target)} create`, argumentsOf(target), takeOver && "--take-over")}
       onSubmit={backUp}
     >
       <TargetFields value={target} onChange={setTarget} />
@@ -63,7 +63,7 @@ export function EditSchedule({ initial, schedule, onClose }: Props & { schedule?
       disabled={isMistyped(target) || last + days === 0}
       onClose={onClose}
       command={shell(
-        "coffer admin backup schedule",
+        `${programFor(target)} schedule`,
         argumentsOf(target),
         ["--every", every],
         last > 0 && ["--last", last],

@@ -14,6 +14,7 @@ import { Page, Section } from "../ui/Page";
 import { common } from "../ui/texts";
 import { Facts, State, Time } from "../ui/values";
 import { BackUp, EditSchedule, EndSchedule } from "./dialogs";
+import { isBucket } from "./target";
 import { t } from "./texts";
 
 /** A store without a backup or schedule answers 404, which is no failure here. */
@@ -114,6 +115,7 @@ export default function Backups() {
             text={shell(
               "coffer admin backup verify",
               location,
+              isBucket({ location }) && ["--endpoint", "URL"],
               initial.encrypted ? ["--key-file", "/etc/coffer/backup.key"] : "--unencrypted",
             )}
           />

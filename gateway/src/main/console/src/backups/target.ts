@@ -1,5 +1,6 @@
 import { admin, answer, type Schema } from "../api/admin";
 import { sentence } from "../language/format";
+import { shell } from "../ui/Command";
 import { t } from "./texts";
 
 /** The fields of a backup's target, as they are typed. */
@@ -29,7 +30,7 @@ export const NO_TARGET: Target = {
   authorities: "",
 };
 
-export const isBucket = (target: Target) => target.location.startsWith("s3://");
+export const isBucket = (target: Pick<Target, "location">) => target.location.startsWith("s3://");
 
 export const isMistyped = (target: Target) => target.encrypted && target.passphrase !== target.repeated;
 
@@ -40,6 +41,12 @@ export function orderOf(target: Target) {
   const access = { endpoint, region: region || "us-east-1", accessKey, secretKey, authorities };
   return { location, node, key, ...(isBucket(target) && access) };
 }
+
+/** The command takes the keys and the region of a bucket from the environment. */
+export const programFor = (target: Target) =>
+  isBucket(target) && target.region
+    ? `AWS_REGION=${shell("", target.region).trim()} coffer admin backup`
+    : "coffer admin backup";
 
 export function argumentsOf(target: Target): string[] {
   const bucket = isBucket(target);

@@ -6,7 +6,7 @@ import { Snippet, shell } from "../ui/Command";
 import { Dialog, FormDialog } from "../ui/Dialog";
 import { common } from "../ui/texts";
 import { State } from "../ui/values";
-import { LIVE, type Node } from "./inventory";
+import { LIVE, type Node, useInventory } from "./inventory";
 import { freeName, type Newcomer, ROLES, saveTokenCommand, startCommands } from "./joining";
 import { t } from "./texts";
 
@@ -94,6 +94,8 @@ interface JoiningProps {
 function Joining({ token, newcomer, nodes, onClose }: JoiningProps) {
   const tokens = useAdmin("get", "/v1/tokens", {}, LIVE).data?.items;
   const state = tokens?.find((each) => each.id === token.id)?.state;
+  // A node uses its token before it opens its disks and ports, which may still fail.
+  const joined = useInventory().data?.nodes.some((node) => node.name === newcomer.name && node.state === "UP");
   return (
     <Dialog title={t.startTitle(newcomer.name)} size="lg" onClose={onClose}>
       <ol className="hardware-steps">
@@ -109,7 +111,7 @@ function Joining({ token, newcomer, nodes, onClose }: JoiningProps) {
         </li>
       </ol>
       <Group role="status">
-        {state === "USED" ? (
+        {state === "USED" && joined ? (
           <State tone="good">{t.joined}</State>
         ) : (
           <State tone={state === "EXPIRED" ? "bad" : "neutral"}>

@@ -35,14 +35,16 @@ export function Floor({ nodes, single }: Inventory) {
         </Paper>
       )}
       {sites.map(([site, inSite]) => (
-        <section key={site} className="site" aria-label={t.site(site)}>
+        <section key={site} className="site" aria-label={`${t.site} ${site}`}>
           <Title order={2} size="h3" className="wraps">
-            {t.site(site)}
+            <small>{t.site}</small> {site}
           </Title>
           <div className="racks">
             {byLocation(inSite, 1).map(([rack, inRack]) => (
               <Paper key={rack} withBorder className="rack">
-                <h3>{t.rack(rack)}</h3>
+                <h3>
+                  <small>{t.rack}</small> {rack}
+                </h3>
                 {byLocation(inRack, 2).map(([host, onHost]) => (
                   <Host key={host} name={host} nodes={onHost} size={size} />
                 ))}
@@ -58,7 +60,7 @@ export function Floor({ nodes, single }: Inventory) {
 
 function Host({ name, nodes, size }: { name: string; nodes: Node[]; size: Size }) {
   return (
-    <div className="host">
+    <div className="host" data-disks={Math.min(2, nodes.flatMap((node) => node.disks).length)}>
       <Name>{name}</Name>
       <div className="processes">
         {nodes.map((node) => {

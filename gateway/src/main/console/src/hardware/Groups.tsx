@@ -27,7 +27,7 @@ export function Groups({ nodes }: { nodes: Node[] }) {
   const members = (group: MetadataGroup) => (
     <Group gap={4} py={4}>
       {group.members.map((member) => (
-        <Link key={member} to={{ search: address("", { node: member }) }} className="with-icon">
+        <Link key={member} to={{ search: address("", { node: member }) }} className="with-icon hardware-member">
           {isCurrent(group, member) ? (
             <State tone="good">{member}</State>
           ) : (

@@ -30,9 +30,9 @@ export function Nodes({ nodes }: { nodes: Node[] }) {
         empty={<Empty icon={Server} title={t.noNodes} />}
         columns={[
           { title: common.name, cell: (node) => <NodeLink node={node} /> },
-          { title: t.state, width: 150, cell: (node) => <ConditionBadge of={node} /> },
+          { title: t.state, width: 140, cell: (node) => <ConditionBadge of={node} /> },
           { title: t.role, width: 110, wideOnly: true, cell: (node) => node.role },
-          { title: t.location, wideOnly: true, cell: (node) => <Name>{node.location}</Name> },
+          { title: t.location, width: 220, wideOnly: true, cell: (node) => <Name>{node.location}</Name> },
           { title: t.address, wideOnly: true, cell: (node) => <Name>{node.address}</Name> },
           {
             title: t.disks,
@@ -41,7 +41,7 @@ export function Nodes({ nodes }: { nodes: Node[] }) {
             wideOnly: true,
             cell: (node) => (node.role === "dataserver" ? count(node.disks.length) : "–"),
           },
-          { title: t.used, width: 180, alignRight: true, wideOnly: true, cell: usage },
+          { title: t.used, width: 170, alignRight: true, wideOnly: true, cell: usage },
         ]}
       />
       <Title order={2}>{t.tokens}</Title>

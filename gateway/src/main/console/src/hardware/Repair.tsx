@@ -1,8 +1,11 @@
 import { Alert, Group, List, Paper, Progress, Stack, Text } from "@mantine/core";
 import { TriangleAlert } from "lucide-react";
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { type Schema, useAdmin } from "../api/admin";
+import { queries } from "../api/queries";
 import { bytes, count, duration, exactTime, sentence } from "../language/format";
+import { useOutdated } from "../overview/polling";
+import { StateUnknown } from "../overview/StateUnknown";
 import { Loaded } from "../ui/Loaded";
 import { Facts, State } from "../ui/values";
 import { LIVE } from "./inventory";
@@ -13,12 +16,18 @@ export function Repair() {
   const status = useAdmin("get", "/v1/status", {}, LIVE);
   const repair = useAdmin("get", "/v1/repair", {}, LIVE);
   const error = status.error ?? repair.error;
-  // A stale "complete" would mislead, so a failure replaces the last answer.
-  const data = !error && status.data && repair.data ? { word: status.data.redundancy, repair: repair.data } : undefined;
+  const outdated = useOutdated({ error, isFetching: status.isFetching });
+  const data = status.data && repair.data ? { word: status.data.redundancy, repair: repair.data } : undefined;
   const [wasReduced, setWasReduced] = useState(false);
   if (data && data.word !== "WHOLE" && !wasReduced) setWasReduced(true);
+  // The badge in the header polls less often, and must not contradict this page.
+  const alarms = outdated ? "unknown" : status.data?.alarms.map((alarm) => alarm.kind).join();
+  useEffect(() => {
+    if (alarms !== undefined) void queries.invalidateQueries({ queryKey: ["get", "/v1/health"] });
+  }, [alarms]);
+  if (outdated) return <StateUnknown error={error} />;
   return (
-    <Loaded query={{ data, error, refetch: () => Promise.all([status.refetch(), repair.refetch()]) }} height={46}>
+    <Loaded query={{ ...status, data }} height={46}>
       {({ word, repair }) => (
         <Paper component="section" aria-label={t.redundancy} withBorder px="md" py="sm">
           <Stack gap="sm">

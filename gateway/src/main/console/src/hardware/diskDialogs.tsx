@@ -43,11 +43,11 @@ export function ReplaceDisk({ disk, node, single, ...closing }: Closing & { disk
     useInventory()
       .data?.nodes.flatMap((each) => each.disks)
       .find((each) => each.diskId === disk.diskId) ?? disk;
+  const onlyDisk = !single && node.disks.every((other) => other.diskId === disk.diskId || other.state === "FAILED");
   const replace = async () => {
     await admin.POST("/v1/disks/{disk}/replace", pathOf(disk));
-    showDone(t.replacedNotice);
+    showDone(onlyDisk ? t.replacedStartNotice(node.label) : t.replacedNotice);
   };
-  const onlyDisk = !single && node.disks.every((other) => other.diskId === disk.diskId || other.state === "FAILED");
   return (
     <FormDialog
       {...closing}

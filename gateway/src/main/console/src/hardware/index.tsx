@@ -2,6 +2,7 @@ import { Button } from "@mantine/core";
 import { Plus } from "lucide-react";
 import { Route, Routes } from "react-router";
 import { bytes } from "../language/format";
+import { StateUnknown } from "../overview/StateUnknown";
 import { useSession } from "../session/useSession";
 import { useDialog } from "../ui/Dialog";
 import { Loaded } from "../ui/Loaded";
@@ -31,6 +32,8 @@ export default function Hardware() {
   const { nodes = [], single = true } = query.data ?? {};
   const disks = nodes.flatMap((node) => node.disks);
   const [used, total] = spaceOf(disks);
+  // The other tabs report an outage through their own queries.
+  const outdated = query.error && <StateUnknown error={query.error} />;
   const actions = query.data && (
     <>
       {may("ReplaceDisk") && (
@@ -52,7 +55,7 @@ export default function Hardware() {
       actions={actions}
       tabs={single ? undefined : TABS}
     >
-      <Loaded query={query} height={320}>
+      <Loaded query={{ ...query, error: query.data ? null : query.error }} height={320}>
         {(inventory) => (
           <>
             <Routes>
@@ -66,7 +69,15 @@ export default function Hardware() {
                   </>
                 }
               />
-              <Route path="nodes" element={<Nodes nodes={nodes} />} />
+              <Route
+                path="nodes"
+                element={
+                  <>
+                    {outdated}
+                    <Nodes nodes={nodes} />
+                  </>
+                }
+              />
               <Route path="groups" element={<Groups nodes={nodes} />} />
             </Routes>
             <Panel {...inventory} />

@@ -63,12 +63,13 @@ function AlarmItem({ alarm }: { alarm: Alarm }) {
   const { label, path } = pageOf(alarm);
   return (
     <Group component="li" px="md" py="sm" gap="sm" align="flex-start">
-      <Box miw={84}>
+      <Box miw={92}>
         <State tone={alarm.severity === "CRITICAL" ? "bad" : "warning"}>{t.severities[alarm.severity]}</State>
       </Box>
       <Box flex="1 1 300px" className="wraps">
         <Text>
-          <b>{t.kinds[alarm.kind]}</b> · {alarm.subject}
+          <b>{t.kinds[alarm.kind]}</b>
+          {alarm.kind !== "REPAIR_BLOCKED" && ` · ${alarm.subject}`}
         </Text>
         <Text c="dimmed">
           {alarm.problem} {alarm.remedy}

@@ -4,19 +4,21 @@ import { type Schema, useAdmin } from "../api/admin";
 import { useSession } from "../session/useSession";
 import { t } from "../shell/texts";
 import { State, type Tone } from "../ui/values";
+import { POLLING, useOutdated } from "./polling";
 
 function summary(alarms: Schema["ListedAlarm"][] | undefined): [Tone, string] {
-  if (!alarms) return ["neutral", t.health.unknown];
+  if (!alarms) return ["bad", t.health.unknown];
   if (alarms.some((alarm) => alarm.severity === "CRITICAL")) return ["bad", t.health.critical];
   return alarms.length ? ["warning", t.health.warnings(alarms.length)] : ["good", t.health.healthy];
 }
 
-/** The state of the cluster, for operators. After a failed refresh it is unknown, because an old green light would mislead. */
+/** The state of the cluster, for operators. Without a fresh answer it is unknown, because an old green light would mislead. */
 export function HealthBadge() {
   const enabled = useSession().may("GetHealth");
-  const { data, error, isFetched } = useAdmin("get", "/v1/health", undefined, { enabled, refetchInterval: 20_000 });
-  if (!enabled || !isFetched) return null;
-  const [tone, word] = summary(error ? undefined : data?.alarms);
+  const health = useAdmin("get", "/v1/health", undefined, { ...POLLING, enabled, refetchInterval: 20_000 });
+  const outdated = useOutdated(health);
+  if (!enabled || !(health.isFetched || outdated)) return null;
+  const [tone, word] = summary(outdated ? undefined : health.data?.alarms);
   return (
     <UnstyledButton
       component={Link}

@@ -1,3 +1,4 @@
+import { Text } from "@mantine/core";
 import type { Schema } from "../api/admin";
 import { Section } from "../ui/Page";
 import { Facts } from "../ui/values";
@@ -15,6 +16,11 @@ export function Tolerance({ tolerance }: { tolerance: Level[] }) {
     <Section title={t.survives}>
       <p className="headline">{widest ? t.anyOf[widest.domain](widest.failures) : t.noFailure}</p>
       <Facts facts={levels.map(({ domain, failures, present }) => [t.domains[domain], t.mayFail(failures, present)])} />
+      {levels.some((level) => level.limitedByMetadata) && (
+        <Text size="xs" c="dimmed">
+          {t.limitedByMetadata}
+        </Text>
+      )}
     </Section>
   );
 }

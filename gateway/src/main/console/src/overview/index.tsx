@@ -6,29 +6,35 @@ import { Page } from "../ui/Page";
 import { Alarms } from "./Alarms";
 import { Capacity } from "./Capacity";
 import { History } from "./History";
-import { POLLING } from "./polling";
+import { POLLING, useOutdated } from "./polling";
 import { RunningJobs } from "./RunningJobs";
+import { StateUnknown } from "./StateUnknown";
 import { Tolerance } from "./Tolerance";
 import { t } from "./texts";
 
 export default function Overview() {
   const health = useAdmin("get", "/v1/health", undefined, POLLING);
+  const outdated = useOutdated(health);
   return (
     <Page title={t.overview}>
-      <Loaded query={health} height={236}>
-        {({ alarms, tolerance, capacity }) => (
-          <>
-            {(alarms.length > 0 || !health.error) && <Alarms alarms={alarms} />}
-            {capacity && (
-              <SimpleGrid cols={{ base: 1, md: 3 }}>
-                <Tolerance tolerance={tolerance} />
-                <Capacity capacity={capacity} />
-                <RunningJobs />
-              </SimpleGrid>
-            )}
-          </>
-        )}
-      </Loaded>
+      {outdated ? (
+        <StateUnknown error={health.error} />
+      ) : (
+        <Loaded query={health} height={236}>
+          {({ alarms, tolerance, capacity }) => (
+            <>
+              <Alarms alarms={alarms} />
+              {capacity && (
+                <SimpleGrid cols={{ base: 1, md: 3 }}>
+                  <Tolerance tolerance={tolerance} />
+                  <Capacity capacity={capacity} />
+                  <RunningJobs />
+                </SimpleGrid>
+              )}
+            </>
+          )}
+        </Loaded>
+      )}
       <History />
     </Page>
   );

@@ -54,7 +54,7 @@ function RequestsOf({ kind }: { kind: Kind }) {
   );
   const actions = (
     <Group gap="sm">
-      <State tone={paused || query.error ? "neutral" : "good"}>{paused ? t.paused : t.updating}</State>
+      {!query.error && <State tone={paused ? "neutral" : "good"}>{paused ? t.paused : t.updating}</State>}
       <Button variant="default" leftSection={paused ? <Play /> : <Pause />} onClick={() => setPaused(!paused)}>
         {paused ? t.resume : t.pause}
       </Button>

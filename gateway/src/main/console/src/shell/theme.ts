@@ -51,7 +51,7 @@ export function themeWith(accent: string) {
       Button: { defaultProps: { fw: 500 } },
       Menu: { defaultProps: { shadow: "md", withInitialFocusPlaceholder: false } },
       Paper: { defaultProps: { radius: 8 } },
-      Table: { defaultProps: { tabularNums: true, horizontalSpacing: "sm", verticalSpacing: 4 } },
+      Table: { defaultProps: { horizontalSpacing: "sm", verticalSpacing: 4 } },
       TextInput: { defaultProps: { spellCheck: false, autoComplete: "off", autoCapitalize: "none" } },
     },
   });

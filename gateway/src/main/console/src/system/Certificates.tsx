@@ -24,7 +24,7 @@ export function Certificates() {
         rowKey={({ kind, name, node, expires }) => [kind, name, node, expires].join()}
         empty={<Empty icon={BadgeCheck} title={t.noCertificates} text={t.noCertificatesText} />}
         columns={[
-          { title: common.name, cell: ({ name }) => <Name>{name}</Name> },
+          { title: common.name, cell: ({ kind, name, node }) => <Name>{kind === "NODE" ? node : name}</Name> },
           { title: t.purpose, width: 190, wideOnly: true, cell: ({ kind }) => t.purposes[kind] },
           { title: t.node, wideOnly: true, cell: ({ node }) => <Name>{node || "–"}</Name> },
           { title: t.expires, width: 120, cell: ({ expires }) => <Time at={expires} /> },

@@ -44,6 +44,9 @@ export function Jobs() {
   return (
     <>
       <Orphans />
+      <Text size="sm" c="dimmed" maw={760}>
+        {t.jobsText}
+      </Text>
       <DataTable
         label={t.jobs}
         rows={rowsOf(query, ({ items }) => items.toSorted((a, b) => rank(a) - rank(b)))}

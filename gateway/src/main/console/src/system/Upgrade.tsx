@@ -64,6 +64,7 @@ export function Upgrade() {
             { title: t.role, wideOnly: true, cell: (node) => node.role },
             {
               title: t.state,
+              width: 100,
               cell: ({ state }) => (
                 <State tone={state === "UP" ? "good" : "bad"}>{state === "UP" ? t.up : t.down}</State>
               ),

@@ -83,7 +83,7 @@ export function DataTable<T>({ label, rows, columns, rowKey, isSelected, empty }
                 mod={{ selected: isSelected?.(row) }}
               >
                 {shown.map(({ title, cell, alignRight }) => (
-                  <Table.Td key={title} ta={alignRight ? "right" : undefined}>
+                  <Table.Td key={title} className={alignRight ? "numeric" : undefined}>
                     {cell(row)}
                   </Table.Td>
                 ))}

@@ -48,6 +48,9 @@ export interface FormProps extends DialogProps {
   confirmWith?: string;
 }
 
+/** In a long form, the failure would otherwise appear out of sight. */
+const reveal = (element: Element | null) => void element?.scrollIntoView({ block: "center" });
+
 /** A dialog that makes one change. Mark its first field with `data-autofocus`. */
 export function FormDialog(props: FormProps) {
   const { submit, onSubmit, onClose, onDone = onClose, command, disabled, destructive, confirmWith, children } = props;
@@ -73,7 +76,11 @@ export function FormDialog(props: FormProps) {
               data-autofocus
             />
           )}
-          {change.error && <Failure error={change.error} />}
+          {change.error && (
+            <div ref={reveal}>
+              <Failure error={change.error} />
+            </div>
+          )}
           <AsCommand command={command} />
           <Group justify="flex-end" gap="xs" className="dialog-buttons">
             <Button variant="default" onClick={onClose}>

@@ -80,7 +80,7 @@ export const de: typeof en = {
   noAction: "noch keine Aktion",
   paused: "aus",
   encryption: "Verschlüsselung",
-  encryptionText: "Verschlüsselt neue Objekte auf den Festplatten. Vorhandene Objekte bleiben, wie sie sind.",
+  encryptionText: "Verschlüsselt neue Objekte auf den Platten. Vorhandene Objekte bleiben, wie sie sind.",
   defaultEncryption: "Standardverschlüsselung",
   storeDefault: "Wie im Speicher voreingestellt",
   storeDefaultText: "Ein Speicher mit Wurzelschlüssel verschlüsselt jedes neue Objekt, andere keines.",

@@ -9,8 +9,8 @@ export const de: typeof en = {
   nodes: "Knoten",
   node: "Knoten",
   thisServer: "Dieser Server",
-  site: (name) => `Standort ${name}`,
-  rack: (name) => `Rack ${name}`,
+  site: "Standort",
+  rack: "Rack",
   noLocation: "(ohne)",
   formerDisk: (id) => `${id} (alt)`,
   diskTitle: (name) => `Platte ${name}`,
@@ -108,15 +108,15 @@ export const de: typeof en = {
   replaceTitle: (name) => `${name} ersetzen`,
   stopServer:
     "Stoppen Sie den Server. Speicher und Konsole sind bis zum Start nicht verfügbar, aber Sie können diese Seite offen lassen.",
-  stopNode: (name, location) =>
-    `Stoppen Sie ${name} in ${location}. Seine anderen Platten fehlen solange; lassen Sie daher alle anderen Knoten laufen.`,
+  stopNode: (name, location) => `Stoppen Sie ${name} in ${location}. Lassen Sie solange alle anderen Knoten laufen.`,
   mountNew: (path) =>
     `Hängen Sie die neue, leere Platte unter ${path} ein, und machen Sie sie für den Server beschreibbar.`,
-  startAgain: "Starten Sie ihn wieder.",
+  startAgain: "Starten Sie den Server wieder.",
   declareStep:
     "Geben Sie die alte Platte mit der Schaltfläche unten auf. Bis dahin wird an ihrem Pfad nichts geschrieben, weil eine neue Platte wie ein fehlender Mount aussieht.",
   declareLost: "Alte Platte aufgeben",
   replacedNotice: "Die alte Platte wurde aufgegeben. Die neue erscheint binnen Sekunden, wenn ihr Server läuft.",
+  replacedStartNotice: (name) => `Die alte Platte wurde aufgegeben. Starten Sie jetzt ${name}.`,
   adopt: "Übernehmen",
   adoptEffect: "Gibt eine intakte Platte mit ihren Daten einem anderen Dataserver.",
   adoptTitle: (name) => `${name} in einen anderen Knoten umziehen`,
@@ -177,7 +177,7 @@ export const de: typeof en = {
   leaveGroupsEffect:
     "Die Metadaten verlieren diese Kopie und vertragen womöglich weniger Ausfälle. Fügen Sie zuerst einen anderen Metaserver hinzu.",
   removeNodeEffect: "Entfernt den Knoten endgültig aus dem Cluster.",
-  removeDataserverLater: "Der Knoten lässt sich entfernen, sobald er keine Daten mehr hält. Leeren Sie ihn zuerst.",
+  removeDataserverLater: "Der Knoten lässt sich entfernen, sobald er vollständig geleert ist.",
   removeMetaserverLater: "Der Knoten lässt sich entfernen, sobald er in keiner Metadatengruppe mehr ist.",
   removeNodeText:
     "Der Knoten hält keine Daten, es gehen also keine verloren. Sein Prozess endet, und sein Host kann nur als neuer Knoten zurückkehren. Das lässt sich nicht rückgängig machen.",

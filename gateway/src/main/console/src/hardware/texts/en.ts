@@ -8,8 +8,8 @@ export const en = {
   nodes: "Nodes",
   node: "Node",
   thisServer: "This server",
-  site: (name: string) => `Site ${name}`,
-  rack: (name: string) => `Rack ${name}`,
+  site: "Site",
+  rack: "Rack",
   noLocation: "(none)",
   formerDisk: (id: string) => `${id} (old)`,
   diskTitle: (name: string) => `Disk ${name}`,
@@ -104,14 +104,14 @@ export const en = {
   replaceTitle: (name: string) => `Replace ${name}`,
   stopServer:
     "Stop the server. The store and this console are unavailable until it runs again, but you can leave this page open.",
-  stopNode: (name: string, location: string) =>
-    `Stop ${name} at ${location}. Its other disks are unavailable meanwhile, so leave all other nodes running.`,
+  stopNode: (name: string, location: string) => `Stop ${name} at ${location}. Leave all other nodes running meanwhile.`,
   mountNew: (path: string) => `Mount the new, empty disk at ${path}, and make it writable for the server.`,
-  startAgain: "Start it again.",
+  startAgain: "Start the server again.",
   declareStep:
     "Declare the old disk lost with the button below. Until then nothing is written to its path, because a new disk looks like a missing mount.",
   declareLost: "Declare the old disk lost",
   replacedNotice: "The old disk was declared lost. The new one appears within seconds while its server runs.",
+  replacedStartNotice: (name: string) => `The old disk was declared lost. Now start ${name}.`,
   adopt: "Adopt",
   adoptEffect: "Gives an intact disk, with its data, to another dataserver.",
   adoptTitle: (name: string) => `Move ${name} to another node`,
@@ -167,7 +167,7 @@ export const en = {
   leaveGroupsTitle: (name: string) => `Take ${name} out of the metadata groups`,
   leaveGroupsEffect: "The metadata lose this copy, and may tolerate fewer failures. Add another metaserver first.",
   removeNodeEffect: "Removes the node from the cluster permanently.",
-  removeDataserverLater: "The node can be removed once it holds no data, so drain it first.",
+  removeDataserverLater: "The node can be removed once a drain has moved all its data.",
   removeMetaserverLater: "The node can be removed once it is in no metadata group.",
   removeNodeText:
     "The node holds no data, so none are lost. Its process exits, and its host can return only as a new node. This cannot be undone.",

@@ -9,8 +9,8 @@ export const ko: typeof en = {
   nodes: "노드",
   node: "노드",
   thisServer: "이 서버",
-  site: (name) => `사이트 ${name}`,
-  rack: (name) => `랙 ${name}`,
+  site: "사이트",
+  rack: "랙",
   noLocation: "(없음)",
   formerDisk: (id) => `${id} (이전)`,
   diskTitle: (name) => `디스크 ${name}`,
@@ -104,14 +104,14 @@ export const ko: typeof en = {
   replaceEffect: "이 경로에 새 빈 디스크를 넣고 데이터를 재구축합니다.",
   replaceTitle: (name) => `${name} 교체`,
   stopServer: "서버를 중지하세요. 다시 실행될 때까지 저장소와 콘솔을 쓸 수 없지만 이 페이지는 열어 두어도 됩니다.",
-  stopNode: (name, location) =>
-    `${location}의 ${name}을(를) 중지하세요. 그동안 이 노드의 다른 디스크도 쓸 수 없으므로 나머지 노드는 모두 실행해 두세요.`,
+  stopNode: (name, location) => `${location}의 ${name}을(를) 중지하세요. 그동안 나머지 노드는 모두 실행해 두세요.`,
   mountNew: (path) => `새 빈 디스크를 ${path}에 마운트하고 서버가 쓸 수 있게 하세요.`,
   startAgain: "서버를 다시 시작하세요.",
   declareStep:
     "아래 버튼으로 이전 디스크의 손실을 선언하세요. 새 디스크는 마운트 누락과 구별되지 않으므로 그 전에는 경로에 아무것도 쓰지 않습니다.",
   declareLost: "이전 디스크 손실 선언",
   replacedNotice: "이전 디스크의 손실을 선언했습니다. 서버가 실행 중이면 몇 초 안에 새 디스크가 나타납니다.",
+  replacedStartNotice: (name) => `이전 디스크의 손실을 선언했습니다. 이제 ${name}을(를) 시작하세요.`,
   adopt: "인수",
   adoptEffect: "온전한 디스크를 데이터와 함께 다른 데이터 서버에 넘깁니다.",
   adoptTitle: (name) => `${name}을(를) 다른 노드로 이동`,
@@ -165,7 +165,7 @@ export const ko: typeof en = {
   leaveGroupsEffect:
     "메타데이터가 이 복사본을 잃어 견딜 수 있는 장애가 줄 수 있습니다. 먼저 다른 메타 서버를 추가하세요.",
   removeNodeEffect: "노드를 클러스터에서 영구히 제거합니다.",
-  removeDataserverLater: "데이터가 없어야 노드를 제거할 수 있으므로 먼저 비우세요.",
+  removeDataserverLater: "노드를 완전히 비운 뒤에 제거할 수 있습니다.",
   removeMetaserverLater: "어느 메타데이터 그룹에도 속하지 않아야 노드를 제거할 수 있습니다.",
   removeNodeText:
     "노드에 데이터가 없으므로 손실은 없습니다. 프로세스가 종료되며 호스트는 새 노드로만 돌아올 수 있습니다. 되돌릴 수 없습니다.",

@@ -39,6 +39,8 @@ export const de: typeof en = {
   knownVersions: "Bekannte Versionen",
 
   job: "Job",
+  jobsText:
+    "Hintergrundjobs. Ein ruhender Job meldet sich alle zehn Minuten und kann seit der letzten Meldung gelaufen sein.",
   noJobs: "Keine Jobs",
   progress: "Fortschritt",
   lastRun: "Letzter Lauf",

@@ -37,6 +37,7 @@ export const en = {
   knownVersions: "Known versions",
 
   job: "Job",
+  jobsText: "Background jobs. An idle job reports every ten minutes, so it may have run since its last report.",
   noJobs: "No jobs",
   progress: "Progress",
   lastRun: "Last run",

@@ -37,6 +37,7 @@ export const ko: typeof en = {
   knownVersions: "지원 버전",
 
   job: "작업",
+  jobsText: "백그라운드 작업입니다. 대기 중인 작업은 10분마다 보고하므로 마지막 보고 이후에 실행되었을 수 있습니다.",
   noJobs: "작업이 없습니다",
   progress: "진행률",
   lastRun: "마지막 실행",

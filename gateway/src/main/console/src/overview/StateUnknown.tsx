@@ -1,0 +1,15 @@
+import { Alert } from "@mantine/core";
+import { CircleAlert } from "lucide-react";
+import { isRefusal } from "../api/http";
+import { causeOf } from "../ui/Failure";
+import { t } from "./texts";
+
+/** Takes the place of a state that could not be refreshed. Without the metadata, the server cannot even check the session. */
+export function StateUnknown({ error }: { error: unknown }) {
+  const unavailable = !error || isRefusal(error, "ServiceUnavailable");
+  return (
+    <Alert color="red" icon={<CircleAlert />} title={t.stateUnknown}>
+      {unavailable ? t.stateUnknownText : causeOf(error)}
+    </Alert>
+  );
+}
