@@ -120,9 +120,12 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
   );
 }
 
-/** Of several deleted files, this shows the one that was searched for. */
-function Target({ record: { target, details }, sought }: { record: Schema["AuditRecord"]; sought: string }) {
-  const paths = details.keys?.split("\n").map((key) => `${target}/${key}`) ?? [target];
+/** Of several deleted files, this shows the one that was searched for. A creation has its name in the details. */
+function Target({ record: { operation, target, details }, sought }: { record: Schema["AuditRecord"]; sought: string }) {
+  const named = details.name && operation.startsWith("Create") && target.startsWith("/v1/");
+  const paths = details.keys?.split("\n").map((key) => `${target}/${key}`) ?? [
+    named ? `${target}: ${details.name}` : target,
+  ];
   const shown = paths.find((path) => path.toLowerCase().includes(sought.toLowerCase())) ?? paths[0];
   return (
     <Group gap={6} wrap="nowrap">

@@ -50,12 +50,12 @@ function Host({ cacheControl }: { cacheControl?: string }) {
                   t.audienceOff
                 ),
               ],
-              [t.address, address || t.noAddress],
+              address ? [t.address, address] : false,
               cacheControl ? ["Cache-Control", cacheControl] : false,
             ]}
           />
           {why && <Text c="dimmed">{why}</Text>}
-          {may("PurgeDeliveryCache") && (
+          {policy !== "off" && may("PurgeDeliveryCache") && (
             <Group>
               <Button
                 variant="default"

@@ -1,8 +1,10 @@
 import { Button, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
+import { isRefusal } from "../api/http";
 import { useBucket } from "../buckets/useBucket";
 import { useDialog } from "../ui/Dialog";
+import { Withheld } from "../ui/Failure";
 import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
 import { common } from "../ui/texts";
@@ -38,9 +40,13 @@ export function SettingCard<T extends object>({ description, feature, children, 
   const unused = stored.data !== undefined && Object.keys(stored.data).length === 0;
   return (
     <Section title={setting.title} description={description} actions={!(off && unused) && <EditButton {...setting} />}>
-      <Loaded query={stored} height={22}>
-        {(document) => !(off && unused) && children(document)}
-      </Loaded>
+      {isRefusal(stored.error, "AccessDenied") ? (
+        <Withheld permission={stored.error.permission} />
+      ) : (
+        <Loaded query={stored} height={22}>
+          {(document) => !(off && unused) && children(document)}
+        </Loaded>
+      )}
       {off && <Text c="dimmed">{off}</Text>}
     </Section>
   );

@@ -142,7 +142,7 @@ function OwnBuckets({ contains }: { contains: string }) {
           empty={<Empty icon={Database} title={t.noMatch} />}
         />
       )}
-      <Suspense>{greeting && <Greeting bucket={rows.items?.[0]} />}</Suspense>
+      <Suspense fallback={<Skeleton height={168} />}>{greeting && <Greeting bucket={rows.items?.[0]} />}</Suspense>
       <Suspense>{dialog}</Suspense>
     </>
   );

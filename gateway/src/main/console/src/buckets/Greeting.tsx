@@ -21,7 +21,7 @@ export default function Greeting({ bucket }: { bucket: Bucket | undefined }) {
       <Stack gap="lg" maw={760} py="xs">
         <Step number={1} done={bucket !== undefined} title={t.stepBucket} text={t.stepBucketText}>
           {bucket ? (
-            <Button variant="default" component={Link} to={bucketAddress(bucket.name)} maw="100%">
+            <Button component={Link} to={bucketAddress(bucket.name)} maw="100%">
               {t.openBucket(bucket.name)}
             </Button>
           ) : (
@@ -30,7 +30,7 @@ export default function Greeting({ bucket }: { bucket: Bucket | undefined }) {
         </Step>
         <Step number={2} done={pair !== undefined} title={t.stepKey} text={t.stepKeyText}>
           <Button
-            variant={bucket && !pair ? "filled" : "default"}
+            variant="default"
             disabled={!owner}
             onClick={() =>
               open((close) => owner && <CreateKey {...owner} bucket={bucket} onCreated={setPair} onClose={close} />)

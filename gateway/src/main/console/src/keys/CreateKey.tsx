@@ -20,7 +20,8 @@ export function CreateKeyButton({ variant, ...owner }: KeyOwner & { variant?: "d
     <>
       <Button
         variant={variant}
-        leftSection={<Plus />}
+        size={variant && "xs"}
+        leftSection={!variant && <Plus />}
         onClick={() => open((close) => <CreateKey {...owner} onClose={close} />)}
       >
         {t.createKey}

@@ -15,6 +15,7 @@ import { useState } from "react";
 import { useSearchParams } from "react-router";
 import { useAdmin } from "../api/admin";
 import { AsCommand, shell } from "../ui/Command";
+import { asSentence } from "../ui/Failure";
 import { Loaded } from "../ui/Loaded";
 import { Section } from "../ui/Page";
 import { Facts } from "../ui/values";
@@ -190,7 +191,7 @@ function Answer({ body }: { body: ReturnType<typeof requestFor> }) {
             title={t.decisions[decision]}
           >
             <Text size="sm" className="wraps">
-              {why}
+              {asSentence(why)}
             </Text>
           </Alert>
           <Facts

@@ -2,6 +2,7 @@ import { Alert, Checkbox, NativeSelect, PasswordInput, Skeleton, Stack, Text, Te
 import { Info, TriangleAlert } from "lucide-react";
 import { useState } from "react";
 import { admin, answer, type Schema, useAdmin } from "../api/admin";
+import { isRefusal } from "../api/http";
 import { Snippet, shell } from "../ui/Command";
 import { FormDialog } from "../ui/Dialog";
 import { CreatedLink } from "./CreatedLink";
@@ -47,7 +48,9 @@ export function ShareDialog({ bucket, target, onClose }: Props) {
     };
     const made = await answer(
       admin.POST("/v1/buckets/{bucket}/delivery/links", { params: { path: { bucket } }, body }),
-    );
+    ).catch((error: unknown) => {
+      throw isRefusal(error, "DeliveryOff") && !delivery.data ? new Error(t.askOwner) : error;
+    });
     setLink({ ...made, hasPassword: password !== "" });
   };
   const options = [["--expires", expires], password && "--password", isFolder && listing && "--listing"];

@@ -49,6 +49,7 @@ export function themeWith(accent: string) {
     components: {
       Badge: { defaultProps: { radius: "sm", tt: "none", fw: 500, fz: "xs", lts: 0 } },
       Button: { defaultProps: { fw: 500 } },
+      InputWrapper: { styles: { label: { fontWeight: 500 } } },
       Menu: { defaultProps: { shadow: "md", withInitialFocusPlaceholder: false } },
       Paper: { defaultProps: { radius: 8 } },
       Table: { defaultProps: { horizontalSpacing: "sm", verticalSpacing: 4 } },

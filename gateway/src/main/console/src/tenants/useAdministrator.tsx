@@ -24,6 +24,7 @@ export function useAdministrator(account: string) {
       <TextInput
         label={t.administratorName}
         required
+        data-autofocus
         value={name}
         onChange={(event) => setName(event.target.value)}
         disabled={isDone(creation)}

@@ -19,7 +19,7 @@ export function Empty({ icon: Icon, title, text, children }: Props) {
       </ThemeIcon>
       <Text fw={600}>{title}</Text>
       {text && (
-        <Text size="sm" c="dimmed" maw={440} mb={4}>
+        <Text size="sm" c="dimmed" maw={440} mb={4} style={{ textWrap: "balance" }}>
           {text}
         </Text>
       )}

@@ -1,16 +1,17 @@
-import { Alert, Button, Group, Stack, Text } from "@mantine/core";
+import { Alert, Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { CircleAlert } from "lucide-react";
 import { useState } from "react";
 import { useAdmin } from "../api/admin";
 import { BrokenResponse, isRefusal, type Permission } from "../api/http";
 import { common } from "./texts";
 
+/** The server's explanations often begin in lower case. Names of settings keep their spelling. */
+export const asSentence = (text: string) => text.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase());
+
 /** The cause of a failure as one sentence. */
 export function causeOf(error: unknown): string {
   if (isRefusal(error)) {
-    return error.code
-      ? error.message.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase())
-      : common.answeredWith(error.status);
+    return error.code ? asSentence(error.message) : common.answeredWith(error.status);
   }
   if (error instanceof BrokenResponse) return common.brokenResponse;
   if (error instanceof TypeError && /fetch|network|load failed/i.test(error.message)) return common.unreachable;
@@ -33,7 +34,7 @@ export function Failure({ error, retry }: { error: unknown; retry?: () => unknow
             {refusal.code} · {common.requestId} {refusal.requestId}
           </Text>
         )}
-        <Group gap="xs">
+        <Group gap="xs" display={(denied && !asked) || retry ? undefined : "none"}>
           {denied && !asked && (
             <Button size="xs" variant="default" onClick={() => setAsked(true)}>
               {common.why}
@@ -50,12 +51,30 @@ export function Failure({ error, retry }: { error: unknown; retry?: () => unknow
   );
 }
 
+/** Stands in for a part of a page that the person may not see, which is no failure. */
+export function Withheld({ permission }: { permission: Permission | undefined }) {
+  const [asked, setAsked] = useState(false);
+  return (
+    <Stack gap="xs" className="wraps">
+      <Text c="dimmed">
+        {common.withheld}{" "}
+        {permission && !asked && (
+          <Anchor component="button" onClick={() => setAsked(true)}>
+            {common.why}
+          </Anchor>
+        )}
+      </Text>
+      {permission && asked && <Explanation permission={permission} />}
+    </Stack>
+  );
+}
+
 function Explanation({ permission }: { permission: Permission }) {
   const { data, error } = useAdmin("post", "/v1/explain", { body: permission });
   const why = data?.decision === "ALLOWED" ? common.allowedByPolicies : data?.why;
   return (
     <Text size="sm" fw={500}>
-      {error ? causeOf(error) : (why ?? common.loading)}
+      {error ? causeOf(error) : asSentence(why ?? common.loading)}
     </Text>
   );
 }

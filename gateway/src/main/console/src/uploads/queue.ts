@@ -114,6 +114,7 @@ async function refresh(bucket: string) {
   if (underWay) return;
   while (refreshing.get(bucket)) {
     refreshing.set(bucket, false);
+    void queries.invalidateQueries({ queryKey: ["get", "/v1/own-buckets"] });
     await queries.invalidateQueries({ queryKey: ["objects", bucket] });
     await sleep(REFRESH_MILLIS);
   }

@@ -13,7 +13,7 @@ export const en = {
   until: "Until",
   series: "Kind",
   allSeries: "All kinds",
-  seriesNames: { changes: "Changes", sessions: "Sessions", refusals: "Refusals", strangers: "Strangers" },
+  seriesNames: { changes: "Changes", sessions: "Sessions", refusals: "Refusals", strangers: "Unauthenticated" },
   outcome: "Outcome",
   allOutcomes: "All outcomes",
   outcomes: { succeeded: "Succeeded", refused: "Refused", failed: "Failed" },

@@ -23,7 +23,7 @@ export const de: typeof en = {
   usage: (objects, size) => `${plural(objects, "Objekt", "Objekte")}, ${bytes(size)}`,
   yourFolders: "Ihre Ordner:",
   createBucket: "Bucket erstellen",
-  openByName: "Mit Namen öffnen",
+  openByName: "Per Name öffnen",
   openHint:
     "Buckets, die andere Konten mit Ihnen teilen, stehen nicht in der Liste. Einen Ordner geben Sie so an: reports/2027/",
   open: "Öffnen",
@@ -52,14 +52,14 @@ export const de: typeof en = {
   wasDeleted: (name) => `${name} wurde gelöscht.`,
   isPurged: (name) => `${name} wird im Hintergrund gelöscht.`,
   welcome: "In drei Schritten loslegen",
-  stepBucket: "Einen Bucket anlegen",
+  stepBucket: "Einen Bucket erstellen",
   stepBucketText: "Ein Bucket enthält Ihre Dateien. Sie können sie hier im Browser hochladen und teilen.",
-  openBucket: (name) => `${name} öffnen`,
-  stepKey: "Einen Schlüssel anlegen",
+  openBucket: (name) => `Dateien zu ${name} hinzufügen`,
+  stepKey: "Einen Schlüssel erstellen",
   stepKeyText: "Sicherungsprogramme und Skripte melden sich mit einem Zugriffsschlüssel an.",
   createKey: "Schlüssel erstellen",
   stepConnect: "Ein Programm verbinden",
   stepConnectText:
-    "Kopieren Sie die Zeilen für Ihr Programm. Sobald Sie einen Schlüssel angelegt haben, ist er darin eingetragen.",
+    "Kopieren Sie die Zeilen für Ihr Programm. Sobald Sie einen Schlüssel erstellt haben, ist er darin eingetragen.",
   done: "Erledigt",
 };

@@ -28,6 +28,7 @@ export function PairsInput({ pairs, onChange, add, pattern }: Props) {
             required
             pattern={pattern}
             autoFocus={name === ""}
+            data-autofocus
             aria-label={`${common.name} ${row + 1}`}
             placeholder={common.name}
             error={name && pairs.findIndex(([other]) => other === name) < row && t.repeatedName}

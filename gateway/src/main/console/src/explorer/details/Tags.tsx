@@ -26,7 +26,7 @@ export function Tags({ place, open }: PartProps) {
       edit={data && [t.editTags, () => open((close) => <TagsDialog place={place} before={data} onClose={close} />)]}
     >
       {isRefusal(query.error, "AccessDenied") ? (
-        <Remark>{t.mayNotSee}</Remark>
+        <Remark>{common.withheld}</Remark>
       ) : (
         <Loaded query={query} height={20}>
           {(tags) => (tags.length ? <Facts facts={tags} /> : <Remark>{t.none}</Remark>)}

@@ -29,7 +29,7 @@ export function Versions({ place, open }: Omit<PartProps, "file">) {
   return (
     <Part title={t.versions}>
       {isRefusal(error, "AccessDenied") ? (
-        <Remark>{t.mayNotSee}</Remark>
+        <Remark>{common.withheld}</Remark>
       ) : (
         <Loaded query={{ data: items, error, refetch: retry }} height={40}>
           {(versions) =>

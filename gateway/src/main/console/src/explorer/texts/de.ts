@@ -31,7 +31,6 @@ export const de: typeof en = {
   mayNotListText:
     "Wenn Sie auf einen bestimmten Ordner oder eine Datei in diesem Bucket zugreifen dürfen, geben Sie den Pfad ein.",
   mayNotRead: "Sie dürfen diese Datei nicht lesen, oder sie existiert nicht.",
-  mayNotSee: "Sie dürfen diese Angaben nicht sehen.",
   noSuchFile: "Diese Datei wurde gelöscht oder hat nie existiert.",
   needsCustomerKey:
     "Diese Datei ist hier nicht lesbar. Sie ist vermutlich mit einem Kundenschlüssel verschlüsselt (SSE-C).",

@@ -30,7 +30,6 @@ export const ko: typeof en = {
   mayNotList: "이 폴더의 목록을 볼 권한이 없습니다",
   mayNotListText: "이 버킷의 특정 폴더나 파일에 접근할 수 있다면 그 경로를 입력하세요.",
   mayNotRead: "이 파일을 읽을 권한이 없거나 파일이 없습니다.",
-  mayNotSee: "볼 권한이 없습니다.",
   noSuchFile: "삭제되었거나 존재하지 않는 파일입니다.",
   needsCustomerKey: "여기서는 이 파일을 읽을 수 없습니다. 고객 키(SSE-C)로 암호화된 것으로 보입니다.",
 

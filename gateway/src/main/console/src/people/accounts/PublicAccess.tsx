@@ -1,12 +1,13 @@
 import { Checkbox } from "@mantine/core";
 import { useState } from "react";
 import { type Schema, useAdmin } from "../../api/admin";
+import { Lines } from "../../bucket-settings/fields";
+import { t as settings } from "../../bucket-settings/texts";
 import { useSession } from "../../session/useSession";
 import { FormDialog } from "../../ui/Dialog";
 import { Loaded } from "../../ui/Loaded";
 import { Section } from "../../ui/Page";
 import { common } from "../../ui/texts";
-import { Facts, State } from "../../ui/values";
 import { type Open, SectionButton } from "../parts";
 import { t } from "../texts";
 import { submitting } from "../useChanges";
@@ -14,7 +15,7 @@ import { inAccount, setBlock } from "./changes";
 
 type Block = Schema["AccountBlock"];
 
-const FLAGS = ["blockPublicAcls", "ignorePublicAcls", "blockPublicPolicy", "restrictPublicBuckets"] as const;
+const FLAGS = ["blockPublicPolicy", "restrictPublicBuckets", "blockPublicAcls", "ignorePublicAcls"] as const;
 
 export function PublicAccess({ account, open }: { account: string; open: Open }) {
   const query = useAdmin("get", "/v1/accounts/{account}/public-access-block", inAccount(account));
@@ -26,17 +27,8 @@ export function PublicAccess({ account, open }: { account: string; open: Open })
   );
   return (
     <Section title={t.publicAccess} description={t.publicAccessPurpose} actions={edit}>
-      <Loaded query={query} height={100}>
-        {(block) => (
-          <Facts
-            facts={FLAGS.map((flag) => [
-              t.blockFlags[flag],
-              <State key={flag} tone={block[flag] ? "good" : "neutral"}>
-                {block[flag] ? t.on : t.off}
-              </State>,
-            ])}
-          />
-        )}
+      <Loaded query={query} height={22}>
+        {(block) => <Lines lines={FLAGS.filter((flag) => block[flag]).map((flag) => settings[flag])} none={t.off} />}
       </Loaded>
     </Section>
   );
@@ -49,8 +41,7 @@ function EditBlock({ account, stored, onClose }: { account: string; stored: Bloc
       {FLAGS.map((flag) => (
         <Checkbox
           key={flag}
-          label={t.blockFlags[flag]}
-          description={t.blockEffects[flag]}
+          label={settings[flag]}
           checked={block[flag]}
           onChange={(event) => change({ ...block, [flag]: event.target.checked })}
         />

@@ -7,7 +7,7 @@ export const de: typeof en = {
   user: {
     one: "Benutzer",
     many: "Benutzer",
-    create: "Benutzer anlegen",
+    create: "Benutzer erstellen",
     none: "Noch keine Benutzer",
     purpose: "Ein Benutzer ist eine Person oder ein Programm mit eigenem Passwort, eigenen Schlüsseln und Rechten.",
     deletion:
@@ -16,7 +16,7 @@ export const de: typeof en = {
   group: {
     one: "Gruppe",
     many: "Gruppen",
-    create: "Gruppe anlegen",
+    create: "Gruppe erstellen",
     none: "Noch keine Gruppen",
     purpose: "Die Richtlinien einer Gruppe gelten für alle ihre Mitglieder.",
     deletion:
@@ -25,7 +25,7 @@ export const de: typeof en = {
   role: {
     one: "Rolle",
     many: "Rollen",
-    create: "Rolle anlegen",
+    create: "Rolle erstellen",
     none: "Noch keine Rollen",
     purpose: "Eine Rolle hat Rechte, die Personen und Programme für begrenzte Zeit annehmen.",
     deletion:
@@ -34,25 +34,24 @@ export const de: typeof en = {
   policy: {
     one: "Richtlinie",
     many: "Richtlinien",
-    create: "Richtlinie anlegen",
+    create: "Richtlinie erstellen",
     none: "Noch keine Richtlinien",
     purpose:
-      "Eine Richtlinie erlaubt oder verbietet Aktionen auf Buckets und Dateien. Weisen Sie sie Benutzern, Gruppen oder Rollen zu.",
+      "Eine Richtlinie erlaubt oder verweigert Aktionen auf Buckets und Dateien. Weisen Sie sie Benutzern, Gruppen oder Rollen zu.",
     deletion:
       "Die Richtlinie wird mit allen Versionen gelöscht. Sie muss zuvor von allen Benutzern, Gruppen und Rollen entfernt werden.",
   },
   description: "Beschreibung",
   details: "Details",
-  created: "Angelegt",
+  created: "Erstellt",
   state: "Zustand",
-  type: "Art",
+  type: "Typ",
   enabled: "Aktiv",
   disabled: "Deaktiviert",
   enable: "Aktivieren",
   disable: "Deaktivieren",
   add: "Hinzufügen",
   none: "Keines",
-  on: "An",
   off: "Aus",
   nothingFound: "Keine Treffer",
   beginsWith: "Name beginnt mit",
@@ -66,11 +65,11 @@ export const de: typeof en = {
   nowDisabled: (name) => `${name} ist deaktiviert. Schlüssel, Sitzungen und Passwort werden abgelehnt.`,
   origin: "Anmeldung über",
   password: "Passwort",
-  hasPassword: "Gesetzt",
+  hasPassword: "Festgelegt",
   passwordRule: "8 bis 128 Zeichen.",
   passwordOptional: "Nur für die Anmeldung an der Konsole nötig. 8 bis 128 Zeichen.",
   generate: "Erzeugen",
-  setPassword: "Passwort setzen",
+  setPassword: "Passwort festlegen",
   removePassword: "Passwort entfernen",
   removePasswordText:
     "Das Passwort gilt nicht mehr, und die damit begonnenen Sitzungen enden. Schlüssel funktionieren weiter.",
@@ -91,7 +90,7 @@ export const de: typeof en = {
     READ_ONLY: "Betreiber (nur lesen)",
     OPERATIONS: "Betrieb",
     FULL: "Betreiber (alle Rechte)",
-    TENANT_ADMIN: "Mandantenverwalter",
+    TENANT_ADMIN: "Mandantenadministrator",
   },
   operatorRights: {
     NONE: "Hat nur die Rechte seiner Richtlinien.",
@@ -99,7 +98,7 @@ export const de: typeof en = {
     OPERATIONS: "Verwaltet außerdem Knoten, Platten, Schutz und Upgrades.",
     FULL: "Darf alles und kann die Dateien jedes Kontos herunterladen.",
     TENANT_ADMIN:
-      "Ein Verwalter betreut die Konten des Mandanten mit ihren Benutzern, Richtlinien, Schlüsseln und Buckets.",
+      "Ein Administrator verwaltet die Konten des Mandanten mit ihren Benutzern, Richtlinien, Schlüsseln und Buckets.",
   },
   operatorWarning: "Der Benutzer behält Schlüssel und Passwort. Ersetzen Sie sie zuerst, wenn andere sie kennen.",
   noOperatorsHere: "Nur Benutzer des Root-Kontos oder der Konten eines Mandanten können eine Rolle haben.",
@@ -131,8 +130,8 @@ export const de: typeof en = {
     inline: "Inline",
     boundary: "Grenze",
   },
-  ownPolicies: "Dieses Kontos",
-  builtIn: "Eingebaut",
+  ownPolicies: "Dieses Konto",
+  builtIn: "Vordefiniert",
   managed: "Vom Konto verwaltet",
   attachments: "Zuweisungen",
   document: "Dokument",
@@ -170,7 +169,7 @@ export const de: typeof en = {
   conditionsForm: "Ein SCHLÜSSEL=WERT je Zeile. Sonst gelten Ihre eigene Adresse und Verbindung.",
   decisions: {
     ALLOWED: "Erlaubt",
-    EXPLICIT_DENY: "Von einer Richtlinie verboten",
+    EXPLICIT_DENY: "Von einer Richtlinie verweigert",
     IMPLICIT_DENY: "Nicht erlaubt",
     SIGNATURE_REFUSED: "Der Absender ist deaktiviert",
   },
@@ -178,7 +177,7 @@ export const de: typeof en = {
   accounts: "Konten",
   accountPurpose: "Ein Konto besitzt Buckets und hat eigene Benutzer, Gruppen, Rollen und Richtlinien.",
   noAccounts: "Noch keine Konten",
-  createAccount: "Konto anlegen",
+  createAccount: "Konto erstellen",
   filterAccounts: "Name, ID, E-Mail oder Mandant",
   accountId: "Konto-ID",
   canonicalId: "Kanonische ID",
@@ -187,29 +186,17 @@ export const de: typeof en = {
   tenantOptional: "Leer lassen für keinen.",
   moveAccount: "Mandant ändern",
   moveEffect: (account) =>
-    `Für ${account} gelten dann Verwalter und Profil des neuen Mandanten. Buckets, Benutzer und Schlüssel bleiben.`,
+    `Für ${account} gelten dann Administratoren und Profil des neuen Mandanten. Buckets, Benutzer und Schlüssel bleiben.`,
   accountDisabled: (account) =>
     `${account} ist deaktiviert. Die Schlüssel werden abgelehnt, und die Buckets sind für alle geschlossen.`,
   accountDeletion:
     "Das Konto wird mit allen Schlüsseln, Benutzern, Gruppen, Rollen und Richtlinien gelöscht. Seine Buckets müssen zuvor gelöscht werden.",
   rootPassword: "Root-Passwort",
-  setRootPassword: "Root-Passwort setzen",
+  setRootPassword: "Root-Passwort festlegen",
   removeRootPassword: "Root-Passwort entfernen",
   rootPasswordEffect: "Root meldet sich mit dem Namen des Kontos und diesem Passwort an und darf im Konto alles.",
   publicAccess: "Sperre für öffentlichen Zugriff",
   publicAccessPurpose: "Gilt für alle Buckets des Kontos.",
-  blockFlags: {
-    blockPublicAcls: "Öffentliche ACLs sperren",
-    ignorePublicAcls: "Öffentliche ACLs ignorieren",
-    blockPublicPolicy: "Öffentliche Richtlinien sperren",
-    restrictPublicBuckets: "Öffentliche Buckets beschränken",
-  },
-  blockEffects: {
-    blockPublicAcls: "Neue ACLs mit öffentlichem Zugriff werden abgelehnt.",
-    ignorePublicAcls: "Vorhandene öffentliche ACLs wirken nicht.",
-    blockPublicPolicy: "Neue Bucket-Richtlinien mit öffentlichem Zugriff werden abgelehnt.",
-    restrictPublicBuckets: "Ein Bucket mit öffentlicher Richtlinie lässt nur dieses Konto zu.",
-  },
   usage: "Belegung",
   usageTotal: (size, objects, buckets) =>
     `${size} in ${plural(objects, "Objekt", "Objekten")} und ${plural(buckets, "Bucket", "Buckets")}.`,

@@ -37,7 +37,7 @@ export function Users() {
         ...(everywhere ? [accountColumn] : []),
         {
           title: t.operatorRole,
-          width: 180,
+          width: 200,
           wideOnly: true,
           cell: (user) => user.operator !== "NONE" && t.operators[user.operator],
         },

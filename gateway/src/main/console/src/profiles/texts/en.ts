@@ -16,7 +16,7 @@ export const en = {
   chooseProfile: "Choose profile",
   noProfile: "No profile",
   takesEffect: "The change reaches all gateways within two seconds.",
-  opensData: "This opens existing data",
+  opensData: "This exposes existing data",
   opensToUsers: "Every user gets full access to the buckets of its account.",
   opensToEveryone: "Everybody can download the files from the buckets' delivery hosts.",
   setting: "Setting",

@@ -23,6 +23,8 @@ export const de: typeof en = {
   enable: "Links für diesen Bucket einschalten",
   enableHint:
     "Stellt die Auslieferung auf signierte Links. Keine Datei wird öffentlich, aber frühere Links gelten wieder.",
+  askOwner:
+    "Links sind für diesen Bucket ausgeschaltet. Sein Eigentümer kann sie unter Einstellungen, Auslieferung einschalten.",
   isPublic: "Dieser Bucket ist öffentlich. Seine Dateien lassen sich auch ohne Link öffnen.",
   publicAddress: "Öffentliche Adresse",
   createLink: "Link erstellen",

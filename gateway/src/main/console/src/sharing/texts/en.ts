@@ -15,6 +15,7 @@ export const en = {
   listFiles: "Show visitors a list of the files",
   enable: "Turn on links for this bucket",
   enableHint: "Sets its delivery to signed links. No file becomes public, but earlier links work again.",
+  askOwner: "Links are turned off for this bucket. Its owner can turn them on under Settings, Delivery.",
   isPublic: "This bucket is public, so its files also open without a link.",
   publicAddress: "Public address",
   createLink: "Create link",

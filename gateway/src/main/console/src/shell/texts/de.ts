@@ -34,5 +34,5 @@ export const de: typeof en = {
   setPassword: "Passwort festlegen",
   changePassword: "Passwort ändern",
   signOut: "Abmelden",
-  schemes: { auto: "Wie das System", light: "Hell", dark: "Dunkel" },
+  schemes: { auto: "Systemeinstellung", light: "Hell", dark: "Dunkel" },
 };

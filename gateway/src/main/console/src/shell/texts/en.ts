@@ -21,7 +21,7 @@ export const en = {
   backups: "Backups",
   system: "System",
   navigation: "Navigation",
-  skipToContent: "Skip to the content",
+  skipToContent: "Skip to content",
   search: "Jump to a page or bucket",
   nothingFound: "No page or bucket has this name.",
   noSuchPage: "This page is not available",
@@ -32,5 +32,5 @@ export const en = {
   setPassword: "Set a password",
   changePassword: "Change password",
   signOut: "Sign out",
-  schemes: { auto: "As the system", light: "Light", dark: "Dark" },
+  schemes: { auto: "System setting", light: "Light", dark: "Dark" },
 };

@@ -5,7 +5,7 @@ export const de: typeof en = {
   cancel: "Abbrechen",
   close: "Schließen",
   save: "Speichern",
-  create: "Anlegen",
+  create: "Erstellen",
   edit: "Bearbeiten",
   remove: "Entfernen",
   delete: "Löschen",
@@ -28,6 +28,7 @@ export const de: typeof en = {
     `Ein Browser kann den Namen „${name}“ nicht adressieren. Verwenden Sie dafür die Kommandozeile.`,
   requestId: "Anfrage-ID",
   tryAgain: "Erneut versuchen",
+  withheld: "Sie dürfen dies nicht sehen.",
   why: "Warum?",
   allowedByPolicies: "Die Richtlinien erlauben diese Anfrage. Eine Einstellung, Sperre oder ACL hat sie abgelehnt.",
 };

@@ -26,6 +26,7 @@ export const en = {
   notAddressable: (name: string) => `A browser cannot address the name “${name}”. Use the command line for it.`,
   requestId: "Request id",
   tryAgain: "Try again",
+  withheld: "You may not see this.",
   why: "Why?",
   allowedByPolicies: "The policies allow this request, so a setting, a lock or an ACL refused it.",
 };

@@ -116,7 +116,7 @@ class BucketSettingsConsoleIT {
                     .containsExactly("team=a b");
 
             edit(console, "Compression", () -> console.field("Zstandard").check());
-            edit(console, "Delivery", () -> console.field("Holders of a link").check());
+            edit(console, "Delivery", () -> console.field("Anyone with a link").check());
             assertThat(store.admin("GET", "/v1/buckets/" + bucket + "/profile")
                             .send()
                             .text())

@@ -124,7 +124,7 @@ class BucketsConsoleIT {
                 console.link("Settings").click();
                 Locator versioning =
                         console.page().getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("Versioning"));
-                assertThat(versioning).containsText("The request was refused");
+                assertThat(versioning).containsText("You may not see this.");
                 console.link("Files").click();
                 assertThat(console.row("notes.txt")).isVisible();
             }

@@ -59,7 +59,7 @@ final class PeopleIT {
             dean.link("Check access").click();
             dean.field("Resource").fill(bucket + "/private/plan");
             dean.button("Check").click();
-            assertThat(dean.page().getByRole(AriaRole.ALERT)).containsText("no identity policy");
+            assertThat(dean.page().getByRole(AriaRole.ALERT)).containsText("No identity policy");
             dean.assertAccessible();
             dean.field("Resource").fill(bucket + "/public/plan");
             dean.button("Check").click();

@@ -21,7 +21,9 @@ final class Html {
             <style>:root{color-scheme:light dark;font-family:system-ui,sans-serif}\
             body{max-width:60em;margin:2em auto;padding:0 1em;overflow-wrap:anywhere}h1{font-size:1.3em}\
             table{width:100%;border-collapse:collapse}td,th{padding:.5em;border-bottom:1px solid #8884;text-align:left}\
-            td+td,th{white-space:nowrap}.size{text-align:right}</style>
+            td+td,th{white-space:nowrap}.size{text-align:right}th{font-size:.85em;font-weight:500}\
+            a{color:light-dark(#2f4ec4,#a5b4fc)}td a:not(:hover){text-decoration:none}\
+            @media(max-width:32em){td+td+td,th+th+th{display:none}}</style>
             """;
 
     private Html() {}
