@@ -244,7 +244,8 @@ public final class LocalDisk implements AutoCloseable {
         StorageFile file = segment.file();
         long offset = record.place().offset();
         try {
-            if (segment.isLost() && offset >= file.size()) {
+            boolean mayHideACut = segment.isLost() || offset + RecordLayout.ALIGNMENT >= segment.size();
+            if (mayHideACut && offset >= file.size()) {
                 return 0; // a write would lengthen the file and hide that it is cut off
             }
             if (record.recordBytes() >= minHoleBytes() && punch(file, offset, record.recordBytes())) {
