@@ -10,6 +10,10 @@ import com.microsoft.playwright.options.RequestOptions;
 import io.coffer.common.suite.Suite;
 import io.coffer.it.OwnStore;
 import io.coffer.it.StoreProcess;
+import java.net.InetAddress;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -41,13 +45,33 @@ final class SignInIT {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        store = StoreProcess.start(List.of(directory), Map.of("COFFER_ADMIN_CONSOLE_SESSION_LIFE", "15s"));
+        store = StoreProcess.start(
+                List.of(directory),
+                Map.of("COFFER_ADMIN_CONSOLE_SESSION_LIFE", "15s", "COFFER_ADMIN_CONSOLE_METRICS_FROM", "127.0.0.2"));
         iam = IamClient.builder()
                 .endpointOverride(store.s3())
                 .region(Region.US_EAST_1)
                 .httpClientBuilder(UrlConnectionHttpClient.builder())
                 .credentialsProvider(() -> AwsBasicCredentials.create(StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY))
                 .build();
+    }
+
+    @Test
+    void onlyTheListedAddressesReadTheMetrics() throws Exception {
+        assertThat(statusOfMetrics("127.0.0.1")).isEqualTo(403);
+        assertThat(statusOfMetrics("127.0.0.2")).isEqualTo(200);
+    }
+
+    private static int statusOfMetrics(String from) throws Exception {
+        try (HttpClient http = HttpClient.newBuilder()
+                .localAddress(InetAddress.getByName(from))
+                .build()) {
+            return http.send(
+                            HttpRequest.newBuilder(store.admin().resolve("/metrics"))
+                                    .build(),
+                            HttpResponse.BodyHandlers.discarding())
+                    .statusCode();
+        }
     }
 
     @Test

@@ -67,6 +67,10 @@ public final class BrowserSessions {
         this.random = random;
     }
 
+    public ConsoleSettings settings() {
+        return settings;
+    }
+
     public Cookie cookie() {
         return cookie;
     }

@@ -1,6 +1,9 @@
 package io.coffer.gateway.access.browser;
 
+import io.coffer.gateway.core.policy.IpRange;
+import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The web console of a gateway.
@@ -9,10 +12,11 @@ import java.time.Duration;
  *     the S3 port. See docs/console/proxy.md
  * @param sessionLife how long a session of the console lasts unless an open page renews it
  * @param sessionLimit the time after a sign-in at which its session can no longer be renewed
+ * @param metricsFrom the addresses and ranges that may read {@code /metrics}; empty allows all. Set it if tenants can reach the console
  */
-public record ConsoleSettings(String s3Url, Duration sessionLife, Duration sessionLimit) {
+public record ConsoleSettings(String s3Url, Duration sessionLife, Duration sessionLimit, List<String> metricsFrom) {
     public ConsoleSettings() {
-        this("", Duration.ofMinutes(30), Duration.ofHours(12));
+        this("", Duration.ofMinutes(30), Duration.ofHours(12), List.of());
     }
 
     public ConsoleSettings {
@@ -23,5 +27,19 @@ public record ConsoleSettings(String s3Url, Duration sessionLife, Duration sessi
             throw new IllegalArgumentException(
                     "session-life must be at least a second, under a day, and no longer than session-limit");
         }
+        metricsFrom = List.copyOf(metricsFrom);
+        for (String range : metricsFrom) {
+            if (IpRange.parse(range).isEmpty()) {
+                throw new IllegalArgumentException(
+                        "metrics-from takes addresses such as 10.0.0.5 and ranges such as 10.1.0.0/16, not " + range);
+            }
+        }
+    }
+
+    public boolean showsMetricsTo(InetAddress client) {
+        return metricsFrom.isEmpty()
+                || metricsFrom.stream()
+                        .flatMap(range -> IpRange.parse(range).stream())
+                        .anyMatch(range -> range.contains(client));
     }
 }

@@ -163,6 +163,12 @@ public final class AdminService implements ExchangeHandler {
         RequestHead head = exchange.head();
         Request request = Request.parse(head.method(), head.target(), head.headers(), null);
         boolean reads = head.method().equals("GET") || head.method().equals("HEAD");
+        if (request.path().equals("/metrics")
+                && !parts.browsers()
+                        .settings()
+                        .showsMetricsTo(exchange.peer().address().getAddress())) {
+            throw AdminException.denied("this address is not in admin.console.metrics-from");
+        }
         if (reads) {
             Optional<HealthService.Answer> said = health.at(request.path());
             if (said.isPresent()) {

@@ -288,7 +288,7 @@ final class AdminSessionsTest extends TenantsFixture {
 
     /** The sessions of another gateway. */
     private BrowserSessions withLife(Duration life) {
-        ConsoleSettings settings = new ConsoleSettings("", life, Duration.ofHours(12));
+        ConsoleSettings settings = new ConsoleSettings("", life, Duration.ofHours(12), List.of());
         return new BrowserSessions(
                 settings, metadata, credentials, identities.passwords(), sealer, clock, new SecureRandom());
     }
