@@ -1,7 +1,7 @@
 import { AppShell, Box, Burger, Button, Group, Kbd, NavLink, Skeleton, Stack, Text } from "@mantine/core";
 import { useDisclosure, useHotkeys } from "@mantine/hooks";
 import { MapPinOff, Search } from "lucide-react";
-import { lazy, Suspense, useRef, useState } from "react";
+import { lazy, Suspense, useLayoutEffect, useRef, useState } from "react";
 import { Navigate, Route, NavLink as RouterLink, Routes, useLocation } from "react-router";
 import { useBranding } from "../branding/useBranding";
 import { HealthBadge } from "../overview/HealthBadge";
@@ -21,6 +21,9 @@ export function Shell() {
   const [navigating, navigation] = useDisclosure();
   const [searching, setSearching] = useState(false);
   const main = useRef<HTMLElement>(null);
+  const { pathname } = useLocation();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: every page begins at its top
+  useLayoutEffect(() => void window.scrollTo(0, 0), [pathname]);
   useHotkeys([["mod+K", () => setSearching(true)]], []);
   return (
     <AppShell
@@ -83,7 +86,7 @@ export function Shell() {
       </AppShell.Navbar>
       <AppShell.Main ref={main} tabIndex={-1}>
         <Box maw={1400} mx="auto">
-          <PageBoundary key={useLocation().pathname.split("/")[1]}>
+          <PageBoundary key={pathname.split("/")[1]}>
             <Suspense fallback={<Skeleton height={32} width={200} />}>
               <Routes>
                 {groups
