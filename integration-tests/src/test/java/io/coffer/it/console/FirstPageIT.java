@@ -33,10 +33,12 @@ final class FirstPageIT {
             assertThat(console.go("/buckets").link(bucket)).isVisible();
             console.page().evaluate("document.fonts.ready.then(() => 0)");
 
-            Number bytes = (Number) console.page().evaluate(LOADED + ".reduce((sum, entry) => sum + entry.transferSize, 0)");
+            Number bytes =
+                    (Number) console.page().evaluate(LOADED + ".reduce((sum, entry) => sum + entry.transferSize, 0)");
             assertThat(bytes.intValue()).isBetween(100_000, 300_000);
             assertThat((List<?>) console.page().evaluate(LOADED + ".map(entry => entry.name)"))
-                    .allMatch(url -> url.toString().startsWith(store.adminEndpoint().toString()));
+                    .allMatch(url ->
+                            url.toString().startsWith(store.adminEndpoint().toString()));
         }
     }
 

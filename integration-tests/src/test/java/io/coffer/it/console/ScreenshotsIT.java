@@ -41,20 +41,26 @@ final class ScreenshotsIT {
     @Test
     void theExplorerAndTheOverviewShowAStoreInUse(@TempDir Path temp) throws Exception {
         Path pictures = WRITE ? Checkout.directory().resolve("docs/console") : temp;
-        List<Path> disks = IntStream.rangeClosed(1, 6).mapToObj(number -> temp.resolve("disk" + number)).toList();
+        List<Path> disks = IntStream.rangeClosed(1, 6)
+                .mapToObj(number -> temp.resolve("disk" + number))
+                .toList();
         try (StoreProcess process = StoreProcess.start(disks);
-                Store store = new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
-                Console console = CHROMIUM.open(process.admin(), options -> options.setColorScheme(ColorScheme.LIGHT))) {
+                Store store =
+                        new Store(process.s3(), process.admin(), StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY);
+                Console console =
+                        CHROMIUM.open(process.admin(), options -> options.setColorScheme(ColorScheme.LIGHT))) {
             fill(store);
             load(store);
 
-            console.signIn(store.accessKey(), store.secretKey()).go("/buckets/photos?prefix=2026/trips/&key=2026/trips/dolomites.png");
+            console.signIn(store.accessKey(), store.secretKey())
+                    .go("/buckets/photos?prefix=2026/trips/&key=2026/trips/dolomites.png");
             assertThat(console.page().locator("main img")).hasJSProperty("naturalWidth", 1200);
             console.assertAccessible();
             console.page().screenshot(new Page.ScreenshotOptions().setPath(pictures.resolve("explorer.png")));
 
             console.page().emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
-            assertThat(console.go("/overview").find(AriaRole.REGION, "Survives right now")).containsText("may fail");
+            assertThat(console.go("/overview").find(AriaRole.REGION, "Survives right now"))
+                    .containsText("may fail");
             console.assertAccessible();
             console.page().screenshot(new Page.ScreenshotOptions().setPath(pictures.resolve("overview.png")));
         }
@@ -62,11 +68,32 @@ final class ScreenshotsIT {
 
     private void fill(Store store) throws IOException {
         store.s3().createBucket(request -> request.bucket("photos"));
-        store.s3().putBucketVersioning(request -> request.bucket("photos").versioningConfiguration(versioning -> versioning.status("Enabled")));
-        for (String name : List.of("raw/0001.dng", "selection/0001.jpg", "azores.jpg", "budget.xlsx", "crete.jpg", "ferry-tickets.pdf", "gozo.jpg", "harbour.mp4", "itinerary.txt", "lisbon.jpg")) {
-            store.s3().putObject(request -> request.bucket("photos").key("2026/trips/" + name), RequestBody.fromBytes(new byte[random.nextInt(name.matches(".*(jpg|mp4)") ? 9_000_000 : 200_000)]));
+        store.s3()
+                .putBucketVersioning(request ->
+                        request.bucket("photos").versioningConfiguration(versioning -> versioning.status("Enabled")));
+        for (String name : List.of(
+                "raw/0001.dng",
+                "selection/0001.jpg",
+                "azores.jpg",
+                "budget.xlsx",
+                "crete.jpg",
+                "ferry-tickets.pdf",
+                "gozo.jpg",
+                "harbour.mp4",
+                "itinerary.txt",
+                "lisbon.jpg")) {
+            store.s3()
+                    .putObject(
+                            request -> request.bucket("photos").key("2026/trips/" + name),
+                            RequestBody.fromBytes(
+                                    new byte[random.nextInt(name.matches(".*(jpg|mp4)") ? 9_000_000 : 200_000)]));
         }
-        store.s3().putObject(request -> request.bucket("photos").key("2026/trips/dolomites.png").contentType("image/png"), RequestBody.fromBytes(mountains()));
+        store.s3()
+                .putObject(
+                        request -> request.bucket("photos")
+                                .key("2026/trips/dolomites.png")
+                                .contentType("image/png"),
+                        RequestBody.fromBytes(mountains()));
     }
 
     private void load(Store store) throws InterruptedException {
@@ -74,7 +101,10 @@ final class ScreenshotsIT {
         long start = System.nanoTime();
         for (long elapsed = 0; elapsed < LOAD.toNanos(); elapsed = System.nanoTime() - start) {
             String key = "block-" + random.nextInt(500);
-            store.s3().putObject(request -> request.bucket("backups").key(key), RequestBody.fromBytes(new byte[random.nextInt(1 << 20)]));
+            store.s3()
+                    .putObject(
+                            request -> request.bucket("backups").key(key),
+                            RequestBody.fromBytes(new byte[random.nextInt(1 << 20)]));
             store.s3().getObjectAsBytes(request -> request.bucket("photos").key("2026/trips/itinerary.txt"));
             Thread.sleep((long) (500 + 300 * Math.sin(elapsed / 7e10)));
         }
@@ -87,8 +117,11 @@ final class ScreenshotsIT {
             for (int y = 0; y < image.getHeight(); y++) {
                 int color = new Color(150 + y / 7, 180 + y / 20, 235 - y / 6).getRGB();
                 for (int ridge = 0; ridge < 4; ridge++) {
-                    double height = 110 * Math.abs(Math.sin(x / 190.0 + 2 * ridge)) + 35 * Math.abs(Math.sin(x / 47.0 + ridge));
-                    color = y > 200 + 110 * ridge + height ? new Color(130 - 33 * ridge, 140 - 32 * ridge, 185 - 36 * ridge).getRGB() : color;
+                    double height =
+                            110 * Math.abs(Math.sin(x / 190.0 + 2 * ridge)) + 35 * Math.abs(Math.sin(x / 47.0 + ridge));
+                    color = y > 200 + 110 * ridge + height
+                            ? new Color(130 - 33 * ridge, 140 - 32 * ridge, 185 - 36 * ridge).getRGB()
+                            : color;
                 }
                 image.setRGB(x, y, color);
             }
