@@ -51,6 +51,6 @@ public final class DiskStates {
                 return "replaced by disk " + status.disk();
             }
         }
-        return "not at its path: unmounted, hanging or unreadable; see the log of its node";
+        return "not at its path: not mounted, hanging, or it couldn't be opened; see the log of its node";
     }
 }
