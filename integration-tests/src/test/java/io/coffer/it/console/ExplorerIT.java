@@ -218,6 +218,8 @@ class ExplorerIT {
         try (Console console = CHROMIUM.open(store.adminEndpoint())
                 .signIn(key.path("accessKey").asString(), key.path("secretKey").asString())
                 .go("/buckets/" + bucket)) {
+            assertThat(console.link("note.txt")).isVisible();
+            console.link("home").click();
             console.button("Why?").click();
             assertThat(console.text("s3:ListBucket")).isVisible();
             console.assertAccessible();
