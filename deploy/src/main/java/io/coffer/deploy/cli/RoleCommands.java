@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -69,7 +70,9 @@ public final class RoleCommands {
             try (StopSignal signal = StopSignal.listen(() -> removal.isTold() ? RemovedNodeExit.EXIT_CODE : DONE)) {
                 RoleProcess process = start(config, new ProcessEnvironment(environment, WallClock.SYSTEM, removal));
                 signal.ends(process::close);
-                process.console().ifPresent(address -> System.out.println("console: " + address + "/"));
+                process.console()
+                        .ifPresent(address ->
+                                LoggerFactory.getLogger(RoleCommands.class).info("console: {}/", address));
                 System.out.println("ready: " + process.endpoints());
                 signal.awaitEnd();
                 return DONE;

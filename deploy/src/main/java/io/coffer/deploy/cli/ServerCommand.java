@@ -123,7 +123,7 @@ public final class ServerCommand implements Callable<Integer> {
                 .ifPresent(
                         root -> root.introduction(new File(keys, "root"), next).forEach(System.out::println));
         server.awaitFirstComparison(FIRST_COMPARISON);
-        System.out.println("console: " + server.admin() + "/");
+        LOG.info("console: {}/", server.admin());
         System.out.println("ready: " + server.describeEndpoints());
         if (config.directories().size() > 1) {
             goOnWithoutFailedMetadata(server, environment, signal);
