@@ -120,7 +120,7 @@ function Records({ filters, search }: { filters: Record<string, string>; search:
   );
 }
 
-/** Of several deleted files, this shows the one that was searched for. A creation has its name in the details. */
+/** For a deletion of several files, this shows the file that matches the search. A creation has its name in the details. */
 function Target({ record: { operation, target, details }, sought }: { record: Schema["AuditRecord"]; sought: string }) {
   const named = details.name && operation.startsWith("Create") && target.startsWith("/v1/");
   const paths = details.keys?.split("\n").map((key) => `${target}/${key}`) ?? [

@@ -70,7 +70,7 @@ function startWaiting() {
     const upload = queue.uploads[cursor];
     if (!upload) return;
     if (upload.status !== "waiting") continue;
-    // Of two files for one key, the later one must end last.
+    // If two files have the same key, the later one must end last.
     if ([...running.keys()].some(({ key, batch }) => key === upload.key && batch.bucket === upload.batch.bucket))
       return;
     void run(upload);

@@ -96,6 +96,7 @@ final class ScreenshotsIT {
                         RequestBody.fromBytes(mountains()));
     }
 
+    /** Paces a load that rises and falls, for the charts. It runs only when the pictures are saved, and no assertion depends on it. */
     private void load(Store store) throws InterruptedException {
         store.s3().createBucket(request -> request.bucket("backups"));
         long start = System.nanoTime();

@@ -19,7 +19,7 @@ public record Lineage(AccountId account, String entity, long epoch, String acces
         return new Lineage(user.account(), user.id(), user.sessionEpoch(), "", 0);
     }
 
-    /** Of an account's root who has logged in. Each password has its own salt, and so its own epoch. */
+    /** The lineage of a sign-in by an account's root. Each password has its own salt, and so its own epoch. */
     public static Lineage of(AccountId account, Password ofRoot) {
         return new Lineage(account, "", Integer.toUnsignedLong(ofRoot.hash().hashCode()), "", 0);
     }

@@ -1,9 +1,7 @@
 package io.coffer.gateway.core.http;
 
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -44,35 +42,5 @@ public record ForwardingProxies(Predicate<InetAddress> addresses, ForwardedHeade
         return hops.isEmpty() ? proxy : new ClientInfo(address, tls);
     }
 
-    private record Forwarded(Exchange exchange, ClientInfo peer) implements Exchange {
-        @Override
-        public RequestHead head() {
-            return exchange.head();
-        }
-
-        @Override
-        public RequestBody body() {
-            return exchange.body();
-        }
-
-        @Override
-        public BodyTransfer transfer() {
-            return exchange.transfer();
-        }
-
-        @Override
-        public void respond(ResponseHead head, ByteBuffer body) throws IOException {
-            exchange.respond(head, body);
-        }
-
-        @Override
-        public void respondHead(ResponseHead head, long length) throws IOException {
-            exchange.respondHead(head, length);
-        }
-
-        @Override
-        public ResponseSink begin(ResponseHead head, long length) throws IOException {
-            return exchange.begin(head, length);
-        }
-    }
+    private record Forwarded(Exchange exchange, ClientInfo peer) implements DelegatingExchange {}
 }

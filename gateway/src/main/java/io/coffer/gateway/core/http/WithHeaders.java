@@ -4,27 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** An exchange whose response gets these headers. One that they replace stays readable, with {@code X-Coffer-Stored-} before its name. */
-public record WithHeaders(Exchange exchange, Headers fixed) implements Exchange {
-    @Override
-    public RequestHead head() {
-        return exchange.head();
-    }
-
-    @Override
-    public ClientInfo peer() {
-        return exchange.peer();
-    }
-
-    @Override
-    public RequestBody body() {
-        return exchange.body();
-    }
-
-    @Override
-    public BodyTransfer transfer() {
-        return exchange.transfer();
-    }
-
+public record WithHeaders(Exchange exchange, Headers fixed) implements DelegatingExchange {
     @Override
     public void respond(ResponseHead head, ByteBuffer body) throws IOException {
         exchange.respond(completed(head), body);

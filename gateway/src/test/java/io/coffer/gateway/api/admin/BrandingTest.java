@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Who sees the branding, and which names, colours and logos are accepted. */
+/** The visibility of the branding, and the accepted names, colours and logos. */
 final class BrandingTest extends AdminFixture {
     private static final String SVG =
             "<svg xmlns='http://www.w3.org/2000/svg' xmlns:x='http://www.w3.org/1999/xlink'>%s</svg>";

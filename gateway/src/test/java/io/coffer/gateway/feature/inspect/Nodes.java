@@ -56,7 +56,8 @@ final class Nodes {
 
         @Override
         public Scheduler.Running listen(Scheduler scheduler, Relay.Responder responder) {
-            throw new UnsupportedOperationException();
+            listening.put(self, responder);
+            return () -> listening.remove(self);
         }
     }
 }

@@ -5,7 +5,7 @@ import io.coffer.gateway.core.audit.AuditEvent;
 import io.coffer.gateway.core.http.Headers;
 import java.util.Optional;
 
-/** What a route can do about the sender's browser and sign-in. Used by the request's thread. */
+/** A route's access to the sender's browser and sign-in. Used by the request's thread. */
 public final class Browser {
     private final AuditEvent.Builder event;
     private final Headers.Builder cookies = new Headers.Builder();
