@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -148,8 +149,12 @@ public final class BrowserSessions {
     public SignedIn require(Headers headers, boolean secure) throws RequestException {
         String expected = Objects.requireNonNullElse(headers.first(HEADER), ANY_HOLDER);
         Map<String, SignedIn> byHolder = new HashMap<>();
-        for (String token :
-                cookie.in(headers, secure).stream().limit(MAX_COOKIES).toList()) {
+        List<String> sent = cookie.in(headers, secure);
+        if (sent.size() > MAX_COOKIES) {
+            // Ignoring the surplus would let another page of this host hide the person's own cookie behind its own.
+            throw new RequestException(RequestError.NOT_SIGNED_IN).because("the request has too many session cookies");
+        }
+        for (String token : sent) {
             open(token)
                     .filter(found -> expected.equals(ANY_HOLDER) || expected.equals(found.holder()))
                     .ifPresent(found -> byHolder.putIfAbsent(found.holder(), found));

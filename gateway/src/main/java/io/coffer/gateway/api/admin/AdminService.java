@@ -183,8 +183,8 @@ public final class AdminService implements ExchangeHandler {
         found.ifPresent(route -> audit.routed(route, segments));
         long now = parts.clock().millis();
         if (found.isPresent() && found.get().access().level() == Access.Level.UNSIGNED) {
-            Authentication nobody = new Authentication(Identity.ANONYMOUS, PayloadCheck.UNSIGNED, head.headers());
-            Request unsigned = request.authenticated(requestId, nobody, exchange.peer(), now);
+            Authentication anonymous = new Authentication(Identity.ANONYMOUS, PayloadCheck.UNSIGNED, head.headers());
+            Request unsigned = request.authenticated(requestId, anonymous, exchange.peer(), now);
             String body = reads ? "" : readSignIn(exchange, ticket);
             return run(
                     new AdminRequest(found.get(), null, Scope.ACCOUNT, segments, unsigned, audit.browser(), body),

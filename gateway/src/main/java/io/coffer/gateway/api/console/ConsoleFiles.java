@@ -66,7 +66,7 @@ public final class ConsoleFiles implements FrontEnd {
         // Clients of Keystone ask for its versions at the same path.
         String file = path.equals("/") && mentions(head, "Accept", "text/html") ? "/index.html" : path;
         if (path.equals("/licenses.md") || !file.equals(path)) {
-            send(exchange, file, read(file), "no-cache");
+            send(exchange, file, assets.computeIfAbsent(file, this::read), "no-cache");
             return true;
         }
         return false;

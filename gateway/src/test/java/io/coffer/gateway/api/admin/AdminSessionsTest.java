@@ -104,6 +104,8 @@ final class AdminSessionsTest extends TenantsFixture {
         String both = tossed + "; " + name + cookie;
 
         refused(ofBrowser("GET", "/v1/whoami", "", HEADER, "cookie", "Cookie", both), 401, "NotSignedIn");
+        String many = (tossed + "; ").repeat(8) + name + cookie;
+        refused(ofBrowser("GET", "/v1/whoami", "", HEADER, "cookie", "Cookie", many), 401, "NotSignedIn");
         refused(ofBrowser("GET", "/v1/whoami", "", HEADER, holder, "Cookie", tossed), 401, "NotSignedIn");
         assertThat(ofBrowser("GET", "/v1/whoami", "", HEADER, holder, "Cookie", both)
                         .text())
