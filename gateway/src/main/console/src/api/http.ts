@@ -4,7 +4,7 @@ import { untilSignedIn } from "./expiry";
 export const base = new URL(".", location.href).href;
 
 /** Other sites cannot send this header, so the server accepts the session's cookie only together with it. */
-export const SESSION_HEADER = { "X-Coffer-Session": "cookie" };
+export const SESSION_HEADER = { "X-Coffer-Session": "none" };
 
 /** From now on the server refuses the cookie of anybody else, such as a person who signs in in another tab. */
 export function expectHolder(holder: string) {

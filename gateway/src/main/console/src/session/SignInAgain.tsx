@@ -4,6 +4,7 @@ import { useCallback, useEffect, useState } from "react";
 import { admin, answer } from "../api/admin";
 import { resumeRequests } from "../api/expiry";
 import { common } from "../ui/texts";
+import { lastHolder } from "./holder";
 import { SignIn } from "./SignIn";
 import { useNewsOfOtherTabs } from "./tabs";
 import { t } from "./texts";
@@ -20,8 +21,8 @@ export default function SignInAgain() {
     [holder],
   );
   const look = useCallback(() => {
-    const ofAnybody = admin.GET("/v1/session", { headers: { "X-Coffer-Session": "cookie" } });
-    answer(ofAnybody).then(proceed, () => undefined);
+    const latest = admin.GET("/v1/session", { headers: { "X-Coffer-Session": lastHolder.get() } });
+    answer(latest).then(proceed, () => undefined);
   }, [proceed]);
   useEffect(look, [look]);
   useNewsOfOtherTabs("signed-in", look);

@@ -5,6 +5,7 @@ import { type ChangeEvent, useState } from "react";
 import { admin, answer, type Schema } from "../api/admin";
 import { isRefusal } from "../api/http";
 import { causeOf } from "../ui/Failure";
+import { lastHolder } from "./holder";
 import { NewPassword } from "./NewPassword";
 import { remembered } from "./remembered";
 import { tellOtherTabs } from "./tabs";
@@ -33,6 +34,7 @@ export function SignInForm({ method, previous, onDone }: Props) {
     mutationFn: () => answer(admin.POST("/v1/session", { body: bodies[method] })),
     gcTime: 0,
     onSuccess: (session) => {
+      lastHolder.set(session.holder);
       remembered.set("method", method);
       if (method === "password") remembered.set("account", account);
       tellOtherTabs("signed-in");

@@ -3,6 +3,7 @@ import { lazy, type ReactNode, Suspense, useEffect } from "react";
 import { admin, answer } from "../api/admin";
 import { useSessionExpired } from "../api/expiry";
 import { expectHolder } from "../api/http";
+import { lastHolder } from "./holder";
 import { useNewsOfOtherTabs } from "./tabs";
 import { SessionContext, useSession } from "./useSession";
 
@@ -10,9 +11,14 @@ const SignInPage = lazy(() => import("./SignInPage"));
 const SignInAgain = lazy(() => import("./SignInAgain"));
 const ProviderReturn = lazy(() => import("./ProviderReturn"));
 
+/** A page stays with its first person, even if another one signs in in another tab. */
+let holderOfPage: string | undefined;
+
 async function fetchSession() {
-  const session = await answer(admin.GET("/v1/session"));
-  expectHolder(session.holder);
+  const headers = { "X-Coffer-Session": holderOfPage ?? lastHolder.get() };
+  const session = await answer(admin.GET("/v1/session", { headers }));
+  holderOfPage ??= session.holder;
+  expectHolder(holderOfPage);
   return session;
 }
 

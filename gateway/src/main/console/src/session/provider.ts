@@ -1,5 +1,6 @@
 import { admin, answer } from "../api/admin";
 import { base } from "../api/http";
+import { lastHolder } from "./holder";
 import { remembered } from "./remembered";
 import { tellOtherTabs } from "./tabs";
 import { t } from "./texts";
@@ -7,6 +8,9 @@ import { t } from "./texts";
 /** Holds the address to which this tab returns from the provider, or `POPUP`. */
 const RETURN = "coffer-return";
 const POPUP = "popup";
+
+/** Holds the state of the sign-in that this tab has begun. The server's cookie is no proof, because other ports can set it. */
+const STATE = "coffer-state";
 
 /** Sends the browser to an OpenID provider. A popup leaves the page and its uploads as they are. */
 export async function goToProvider(provider: string, inPopup: boolean) {
@@ -17,6 +21,7 @@ export async function goToProvider(provider: string, inPopup: boolean) {
     const { url } = await answer(admin.POST("/v1/session/openid", { body }));
     if (!/^https?:/.test(url)) throw new Error(t.providerRefused(url));
     tab.sessionStorage.setItem(RETURN, inPopup ? POPUP : location.hash);
+    tab.sessionStorage.setItem(STATE, new URL(url).searchParams.get("state") ?? "");
     tab.opener = null;
     tab.location.assign(url);
   } catch (error) {
@@ -30,8 +35,10 @@ export async function returnFromProvider() {
   const query = new URLSearchParams(location.search);
   const code = query.get("code");
   if (!code) throw new Error(t.providerRefused(query.get("error_description") ?? query.get("error") ?? ""));
-  const body = { code, state: query.get("state") ?? "", issuer: query.get("iss") ?? undefined };
-  await admin.POST("/v1/session", { body });
+  const state = query.get("state");
+  if (!state || state !== sessionStorage.getItem(STATE)) throw new Error(t.notBegunHere);
+  const body = { code, state, issuer: query.get("iss") ?? undefined };
+  lastHolder.set((await answer(admin.POST("/v1/session", { body }))).holder);
   remembered.set("signed-out", "");
   tellOtherTabs("signed-in");
   leaveReturnPage();

@@ -1,5 +1,5 @@
 import { admin } from "../../api/admin";
-import { base, isRefusal, type Permission, Refusal } from "../../api/http";
+import { base, isRefusal, type Permission, Refusal, SESSION_HEADER } from "../../api/http";
 import { permissionFor } from "../../api/s3";
 import { t } from "../texts";
 import type { Place } from "./objects";
@@ -8,7 +8,8 @@ import type { Place } from "./objects";
 const MAX_URL = 7500;
 
 function urlOf(bucket: string, route: string, query: string[][]): string {
-  const parameters = query.flatMap(([name, value]) =>
+  const holder = ["x-coffer-session", SESSION_HEADER["X-Coffer-Session"]];
+  const parameters = [holder, ...query].flatMap(([name, value]) =>
     value === undefined ? [] : [`${name}=${encodeURIComponent(value)}`],
   );
   return `${base}v1/buckets/${encodeURIComponent(bucket)}/${route}?${parameters.join("&")}`;

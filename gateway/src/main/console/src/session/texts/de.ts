@@ -31,6 +31,7 @@ export const de: typeof en = {
   endedText: "Melden Sie sich wie zuvor an, dann laufen Uploads weiter und Ihre Eingaben bleiben erhalten.",
   signInAgain: "Erneut anmelden",
   backToSignIn: "Zurück zur Anmeldung",
+  notBegunHere: "Diese Anmeldung wurde nicht in diesem Tab begonnen. Melden Sie sich erneut an.",
   popupBlocked: "Der Browser hat das Fenster des Anbieters blockiert. Erlauben Sie Pop-ups für diese Seite.",
   providerRefused: (reason: string) => `Der Anbieter hat Sie nicht angemeldet: ${reason}`,
 };

@@ -28,6 +28,7 @@ export const en = {
   endedText: "Sign in as before, and your uploads and unsaved changes continue.",
   signInAgain: "Sign in again",
   backToSignIn: "Back to sign-in",
+  notBegunHere: "This sign-in was not begun in this tab. Sign in again.",
   popupBlocked: "The browser has blocked the provider's window. Allow pop-ups for this page.",
   providerRefused: (reason: string) => `The provider has not signed you in: ${reason}`,
 };

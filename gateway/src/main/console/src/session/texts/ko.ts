@@ -29,6 +29,7 @@ export const ko: typeof en = {
   endedText: "이전과 같은 방법으로 로그인하면 업로드와 입력 중인 내용이 그대로 이어집니다.",
   signInAgain: "다시 로그인",
   backToSignIn: "로그인으로 돌아가기",
+  notBegunHere: "이 탭에서 시작한 로그인이 아닙니다. 다시 로그인하세요.",
   popupBlocked: "브라우저가 공급자 창을 차단했습니다. 이 페이지의 팝업을 허용하세요.",
   providerRefused: (reason: string) => `공급자가 로그인을 거부했습니다: ${reason}`,
 };

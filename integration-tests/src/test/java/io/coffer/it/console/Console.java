@@ -6,6 +6,7 @@ import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.RequestOptions;
 import io.coffer.rules.Checkout;
@@ -63,6 +64,13 @@ public final class Console implements AutoCloseable {
                                 .setHeader("X-Coffer-Session", "cookie")
                                 .setData(Map.of("accessKey", accessKey, "secretKey", secretKey)));
         assertThat(response.status()).as(response.text()).isEqualTo(200);
+        try (Page blank = context.newPage()) {
+            blank.route(base, route -> route.fulfill(new Route.FulfillOptions().setContentType("text/html")));
+            blank.navigate(base);
+            blank.evaluate(
+                    "session => localStorage.setItem('coffer-holder ' + location.href, JSON.parse(session).holder)",
+                    response.text());
+        }
         return this;
     }
 

@@ -152,6 +152,41 @@ final class SignInIT {
         }
     }
 
+    @Test
+    void theCookieOfAnotherPersonSignsNoVisitorIn() {
+        createUser("eve", false);
+        try (Console console = CHROMIUM.open(store.admin())) {
+            setCookieOfEve(console);
+            console.go("/buckets").field("Access key").fill(StoreProcess.ACCESS_KEY);
+            console.field("Secret key").fill(StoreProcess.SECRET_KEY);
+            console.button("Sign in").click();
+            assertThat(console.button("Signed in as root")).isVisible();
+            console.page().reload();
+            assertThat(console.button("Signed in as root")).isVisible();
+
+            console.page().navigate("about:blank");
+            setCookieOfEve(console);
+            assertThat(console.go("/buckets").button("Sign in")).isVisible();
+        }
+    }
+
+    @Test
+    void theAnswerOfAProviderCountsOnlyInTheTabThatAskedForIt() {
+        try (Console console = CHROMIUM.open(store.admin())) {
+            console.page().navigate(store.admin() + "/?code=other&state=other");
+            assertThat(console.text("This sign-in was not begun in this tab.")).isVisible();
+        }
+    }
+
+    /** Sets a valid cookie without the console's help, as a page at another port of the host can. */
+    private static void setCookieOfEve(Console console) {
+        RequestOptions options = RequestOptions.create()
+                .setHeader("X-Coffer-Session", "cookie")
+                .setData(Map.of("account", "root", "user", "eve", "password", "first password"));
+        assertThat(console.page().request().post(store.admin() + "/v1/session", options))
+                .isOK();
+    }
+
     private static void createUser(String name, boolean mustChange) {
         iam.createUser(user -> user.userName(name));
         iam.createLoginProfile(

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Begins and checks the sessions of browsers. A session is a sealed token in a cookie. It has exactly the rights of the key or person that
@@ -30,6 +31,9 @@ import java.util.Optional;
 public final class BrowserSessions {
     /** Other origins cannot send this header. Its value is {@link #ANY_HOLDER}, or the {@link SignedIn#holder} that the page expects. */
     public static final String HEADER = "X-Coffer-Session";
+
+    /** The query parameter that names the expected holder in a download, which cannot send the header. */
+    public static final String PARAMETER = "x-coffer-session";
 
     private static final String ANY_HOLDER = "cookie";
 
@@ -147,7 +151,12 @@ public final class BrowserSessions {
 
     /** The session of a request. NotSignedIn unless its cookies have exactly one holder that fits the {@link #HEADER}. */
     public SignedIn require(Headers headers, boolean secure) throws RequestException {
-        String expected = Objects.requireNonNullElse(headers.first(HEADER), ANY_HOLDER);
+        return require(headers, headers.first(HEADER), secure);
+    }
+
+    /** The session of the given holder, or of any one holder if that is null. */
+    public SignedIn require(Headers headers, @Nullable String holder, boolean secure) throws RequestException {
+        String expected = Objects.requireNonNullElse(holder, ANY_HOLDER);
         Map<String, SignedIn> byHolder = new HashMap<>();
         List<String> sent = cookie.in(headers, secure);
         if (sent.size() > MAX_COOKIES) {

@@ -31,7 +31,9 @@ record AdminSenders(AdminParts parts) {
             return parts.authenticator().authenticate(request, parts.clock().millis());
         }
         requireOwnSite(headers);
-        SignedIn session = parts.browsers().require(headers, secure);
+        SignedIn session = headers.contains(BrowserSessions.HEADER)
+                ? parts.browsers().require(headers, secure)
+                : parts.browsers().require(headers, request.query().first(BrowserSessions.PARAMETER), secure);
         browser.uses(session);
         return new Authentication(session.identity(), PayloadCheck.UNSIGNED, Authenticator.ofSession(headers));
     }

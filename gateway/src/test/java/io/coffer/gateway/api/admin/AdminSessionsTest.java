@@ -16,6 +16,7 @@ import io.coffer.gateway.access.browser.SignedIn;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.http.Headers;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -102,6 +103,10 @@ final class AdminSessionsTest extends TenantsFixture {
         String holder = call("GET session").get("holder").asString();
         String tossed = name + signIn(LAB);
         String both = tossed + "; " + name + cookie;
+
+        String download = "/v1/buckets/none/object?key=k&x-coffer-session=" + UriEncoding.component(holder);
+        refused(ofBrowser("GET", download, "", "Cookie", tossed), 401, "NotSignedIn");
+        refused(ofBrowser("GET", download, "", "Cookie", both), 404, "NoSuchBucket");
 
         refused(ofBrowser("GET", "/v1/whoami", "", HEADER, "cookie", "Cookie", both), 401, "NotSignedIn");
         String many = (tossed + "; ").repeat(8) + name + cookie;
