@@ -6,6 +6,7 @@ import { base, isRefusal } from "../api/http";
 import { t } from "../shell/texts";
 import type { useDialog } from "../ui/Dialog";
 import { showFailure } from "../ui/notices";
+import { lastHolder } from "./holder";
 import { remembered } from "./remembered";
 import { tellOtherTabs } from "./tabs";
 import { useSession } from "./useSession";
@@ -13,12 +14,13 @@ import { useSession } from "./useSession";
 const PasswordDialog = lazy(() => import("./PasswordDialog"));
 
 /** Loads the page again afterwards, so that none of the person's data stay in memory. */
-async function signOut() {
+async function signOut(holder: string) {
   try {
     await admin.DELETE("/v1/session");
   } catch (error) {
     if (!isRefusal(error, "NotSignedIn")) return showFailure(error);
   }
+  lastHolder.forget(holder);
   remembered.set("signed-out", "true");
   tellOtherTabs("signed-out");
   location.assign(base);
@@ -26,7 +28,7 @@ async function signOut() {
 
 /** The last items of the person's menu. */
 export function SessionItems({ open }: { open: ReturnType<typeof useDialog>[1] }) {
-  const { password } = useSession();
+  const { holder, password } = useSession();
   const openDialog = () =>
     open((close) => (
       <Suspense>
@@ -40,7 +42,7 @@ export function SessionItems({ open }: { open: ReturnType<typeof useDialog>[1] }
           {password === "SET" ? t.changePassword : t.setPassword}
         </Menu.Item>
       )}
-      <Menu.Item leftSection={<LogOut />} onClick={signOut}>
+      <Menu.Item leftSection={<LogOut />} onClick={() => signOut(holder)}>
         {t.signOut}
       </Menu.Item>
     </>

@@ -10,4 +10,6 @@ const KEY = `coffer-holder ${base}`;
 export const lastHolder = {
   get: () => localStorage.getItem(KEY) ?? "none",
   set: (holder: string) => localStorage.setItem(KEY, holder),
+  /** Keeps a later sign-in of another person. */
+  forget: (holder: string) => localStorage.getItem(KEY) === holder && localStorage.removeItem(KEY),
 };

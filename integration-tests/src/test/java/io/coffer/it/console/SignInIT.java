@@ -167,6 +167,13 @@ final class SignInIT {
             console.page().navigate("about:blank");
             setCookieOfEve(console);
             assertThat(console.go("/buckets").button("Sign in")).isVisible();
+
+            signIn(console, "eve", "first password");
+            choose(console, "eve@root", "Sign out");
+            assertThat(console.button("Sign in")).isVisible();
+            setCookieOfEve(console);
+            console.page().reload();
+            assertThat(console.button("Sign in")).isVisible();
         }
     }
 
