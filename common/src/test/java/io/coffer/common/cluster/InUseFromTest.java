@@ -11,6 +11,7 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.common.metadata.wire.MetadataCodec;
+import io.coffer.proto.metadata.ClusterMessages;
 import io.coffer.proto.metadata.CommandMessages;
 import io.coffer.proto.metadata.RowMessages;
 import io.coffer.proto.metadata.ValueMessages;
@@ -179,7 +180,11 @@ class InUseFromTest {
             """;
 
     private static List<FieldDescriptor> fields() {
-        return Stream.of(CommandMessages.getDescriptor(), ValueMessages.getDescriptor(), RowMessages.getDescriptor())
+        return Stream.of(
+                        CommandMessages.getDescriptor(),
+                        ClusterMessages.getDescriptor(),
+                        ValueMessages.getDescriptor(),
+                        RowMessages.getDescriptor())
                 .flatMap(file -> file.getMessageTypes().stream())
                 .flatMap(InUseFromTest::fields)
                 .toList();

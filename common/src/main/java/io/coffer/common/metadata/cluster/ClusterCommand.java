@@ -7,6 +7,7 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupCommand;
+import io.coffer.proto.metadata.ClusterMessages;
 import io.coffer.proto.metadata.CommandMessages;
 import java.nio.ByteBuffer;
 
@@ -57,7 +58,7 @@ public sealed interface ClusterCommand<R extends Reply> extends SystemGroupComma
                     .setExpiresMillis(expiresMillis);
         }
 
-        public static CreateToken fromMessage(CommandMessages.CreateToken m) {
+        public static CreateToken fromMessage(ClusterMessages.CreateToken m) {
             return new CreateToken(
                     m.getId(),
                     Node.Role.fromMessage(m.getRole()),
@@ -84,7 +85,7 @@ public sealed interface ClusterCommand<R extends Reply> extends SystemGroupComma
                     .setKeyHash(Messages.wrap(keyHash));
         }
 
-        public static RedeemToken fromMessage(CommandMessages.RedeemToken m) {
+        public static RedeemToken fromMessage(ClusterMessages.RedeemToken m) {
             return new RedeemToken(
                     m.getId(),
                     m.getSecretHash().asReadOnlyByteBuffer(),
@@ -101,7 +102,7 @@ public sealed interface ClusterCommand<R extends Reply> extends SystemGroupComma
             envelope.getDeleteTokenBuilder().setId(id);
         }
 
-        public static DeleteToken fromMessage(CommandMessages.DeleteToken m) {
+        public static DeleteToken fromMessage(ClusterMessages.DeleteToken m) {
             return new DeleteToken(m.getId());
         }
     }

@@ -1,12 +1,12 @@
 package io.coffer.common.metadata.cluster;
 
 import io.coffer.common.id.VolumeId;
-import io.coffer.proto.metadata.CommandMessages;
+import io.coffer.proto.metadata.ClusterMessages;
 
 /** A chunk that a member missed: of an extent born at the time and written under the volume's epoch. */
 public record MissedWrite(VolumeId volume, long epoch, int index, long bornMillis) {
-    public CommandMessages.MissedWrite toMessage() {
-        return CommandMessages.MissedWrite.newBuilder()
+    public ClusterMessages.MissedWrite toMessage() {
+        return ClusterMessages.MissedWrite.newBuilder()
                 .setVolume(volume.value())
                 .setEpoch(epoch)
                 .setIndex(index)
@@ -14,7 +14,7 @@ public record MissedWrite(VolumeId volume, long epoch, int index, long bornMilli
                 .build();
     }
 
-    public static MissedWrite fromMessage(CommandMessages.MissedWrite m) {
+    public static MissedWrite fromMessage(ClusterMessages.MissedWrite m) {
         return new MissedWrite(new VolumeId(m.getVolume()), m.getEpoch(), m.getIndex(), m.getBornMillis());
     }
 }

@@ -11,6 +11,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupCommand;
 import io.coffer.proto.metadata.AdoptionMessages;
+import io.coffer.proto.metadata.ClusterMessages;
 import io.coffer.proto.metadata.CommandMessages;
 import java.util.List;
 
@@ -26,7 +27,7 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
             envelope.getRegisterNodeBuilder().setNode(node.toMessage());
         }
 
-        public static RegisterNode fromMessage(CommandMessages.RegisterNode m) {
+        public static RegisterNode fromMessage(ClusterMessages.RegisterNode m) {
             return new RegisterNode(Node.fromMessage(m.getNode()));
         }
     }
@@ -38,7 +39,7 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
             envelope.getSetNodeStateBuilder().setNode(IdCodec.encode(node)).setState(state.toMessage());
         }
 
-        public static SetNodeState fromMessage(CommandMessages.SetNodeState m) {
+        public static SetNodeState fromMessage(ClusterMessages.SetNodeState m) {
             return new SetNodeState(IdCodec.node(m.getNode()), Node.State.fromMessage(m.getState()));
         }
     }
@@ -50,7 +51,7 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
             envelope.getSetNodeDrainingBuilder().setNode(IdCodec.encode(node)).setDraining(draining);
         }
 
-        public static SetNodeDraining fromMessage(CommandMessages.SetNodeDraining m) {
+        public static SetNodeDraining fromMessage(ClusterMessages.SetNodeDraining m) {
             return new SetNodeDraining(IdCodec.node(m.getNode()), m.getDraining());
         }
     }
@@ -65,7 +66,7 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
             envelope.getRemoveNodeBuilder().setNode(IdCodec.encode(node));
         }
 
-        public static RemoveNode fromMessage(CommandMessages.RemoveNode m) {
+        public static RemoveNode fromMessage(ClusterMessages.RemoveNode m) {
             return new RemoveNode(IdCodec.node(m.getNode()));
         }
     }
@@ -82,7 +83,7 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
             envelope.getRegisterDiskBuilder().setDisk(disk.toMessage()).setSequence(sequence);
         }
 
-        public static RegisterDisk fromMessage(CommandMessages.RegisterDisk m) {
+        public static RegisterDisk fromMessage(ClusterMessages.RegisterDisk m) {
             return new RegisterDisk(Disk.fromMessage(m.getDisk()), m.getSequence());
         }
     }
@@ -100,7 +101,7 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
                     .setSequence(sequence);
         }
 
-        public static ReportDisk fromMessage(CommandMessages.ReportDisk m) {
+        public static ReportDisk fromMessage(ClusterMessages.ReportDisk m) {
             return new ReportDisk(
                     IdCodec.disk(m.getDisk()),
                     Disk.State.fromMessage(m.getState()),
@@ -117,7 +118,7 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
             envelope.getRemoveDiskBuilder().setDisk(IdCodec.encode(disk));
         }
 
-        public static RemoveDisk fromMessage(CommandMessages.RemoveDisk m) {
+        public static RemoveDisk fromMessage(ClusterMessages.RemoveDisk m) {
             return new RemoveDisk(IdCodec.disk(m.getDisk()));
         }
     }
@@ -205,7 +206,7 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
                     .addAllExpected(Messages.map(expected, IdCodec::encode));
         }
 
-        public static SetGroup fromMessage(CommandMessages.SetGroup m) {
+        public static SetGroup fromMessage(ClusterMessages.SetGroup m) {
             return new SetGroup(
                     MetadataGroup.fromMessage(m.getGroup()), Messages.map(m.getExpectedList(), IdCodec::node));
         }
@@ -224,7 +225,7 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
                     .addAllBehind(Messages.map(behind, IdCodec::encode));
         }
 
-        public static SetGroupBehind fromMessage(CommandMessages.SetGroupBehind m) {
+        public static SetGroupBehind fromMessage(ClusterMessages.SetGroupBehind m) {
             return new SetGroupBehind(new GroupId(m.getGroup()), Messages.map(m.getBehindList(), IdCodec::node));
         }
     }

@@ -5,6 +5,7 @@ import io.coffer.common.codec.Messages;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupCommand;
+import io.coffer.proto.metadata.ClusterMessages;
 import io.coffer.proto.metadata.CommandMessages;
 import io.coffer.proto.metadata.ReclaimMessages;
 import java.util.List;
@@ -18,7 +19,7 @@ public sealed interface VolumeCommand<R extends Reply> extends SystemGroupComman
             envelope.getCreateVolumeBuilder().setVolume(volume.toMessage());
         }
 
-        public static CreateVolume fromMessage(CommandMessages.CreateVolume m) {
+        public static CreateVolume fromMessage(ClusterMessages.CreateVolume m) {
             return new CreateVolume(Volume.fromMessage(m.getVolume()));
         }
     }
@@ -33,7 +34,7 @@ public sealed interface VolumeCommand<R extends Reply> extends SystemGroupComman
             envelope.getUpdateVolumeBuilder().setVolume(volume.toMessage()).setExpectedEpoch(expectedEpoch);
         }
 
-        public static UpdateVolume fromMessage(CommandMessages.UpdateVolume m) {
+        public static UpdateVolume fromMessage(ClusterMessages.UpdateVolume m) {
             return new UpdateVolume(Volume.fromMessage(m.getVolume()), m.getExpectedEpoch());
         }
     }
@@ -63,7 +64,7 @@ public sealed interface VolumeCommand<R extends Reply> extends SystemGroupComman
             envelope.getMarkBehindBuilder().addAllMissed(Messages.map(missed, MissedWrite::toMessage));
         }
 
-        public static MarkBehind fromMessage(CommandMessages.MarkBehind m) {
+        public static MarkBehind fromMessage(ClusterMessages.MarkBehind m) {
             return new MarkBehind(Messages.map(m.getMissedList(), MissedWrite::fromMessage));
         }
     }
@@ -99,7 +100,7 @@ public sealed interface VolumeCommand<R extends Reply> extends SystemGroupComman
                     .addAllSources(Messages.map(sources, SlotSetbacks::toMessage));
         }
 
-        public static MemberCaughtUp fromMessage(CommandMessages.MemberCaughtUp m) {
+        public static MemberCaughtUp fromMessage(ClusterMessages.MemberCaughtUp m) {
             return new MemberCaughtUp(
                     new VolumeId(m.getVolume()),
                     m.getIndex(),
