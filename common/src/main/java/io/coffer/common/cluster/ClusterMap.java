@@ -7,6 +7,7 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.proto.metadata.ValueMessages;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,6 +89,20 @@ public record ClusterMap(
                 all.stream().collect(Collectors.toMap(ProtectionPolicy::name, Function.identity())));
     }
 
+    /** The map as it would be with this node in place of the one with its id. */
+    public ClusterMap with(Node node) {
+        Map<NodeId, Node> changed = new HashMap<>(nodes);
+        changed.put(node.id(), node);
+        return new ClusterMap(revision, changed, disks, volumes, groups, removed, policies);
+    }
+
+    /** The map as it would be with this disk in place of the one with its id. */
+    public ClusterMap with(Disk disk) {
+        Map<DiskId, Disk> changed = new HashMap<>(disks);
+        changed.put(disk.id(), disk);
+        return new ClusterMap(revision, nodes, changed, volumes, groups, removed, policies);
+    }
+
     /** The stored policy of this name, or the built-in one if the name is a scheme's text; empty if there is neither. */
     public Optional<ProtectionPolicy> policy(String name) {
         ProtectionPolicy stored = policies.get(name);
@@ -160,6 +175,13 @@ public record ClusterMap(
         Node node = nodes.get(location.node());
         Disk disk = disks.get(location.disk());
         return node == null || node.state() == Node.State.LOST || disk == null || disk.state() == Disk.State.FAILED;
+    }
+
+    /** Whether a disk or its node is being drained. Such a disk must get no members, and those that it has must leave. */
+    public boolean isDraining(DiskId id) {
+        Disk disk = disks.get(id);
+        Node node = disk == null ? null : nodes.get(disk.node());
+        return disk != null && disk.draining() || node != null && node.draining();
     }
 
     /** Counts the members of a volume that are current and not gone. */

@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  * A disk in the cluster map. {@code totalBytes} and {@code freeBytes} come from its dataserver's last report.
  *
  * @param path the mount point on its node, for display
+ * @param draining whether an operator is emptying this disk alone; placement asks {@link ClusterMap#isDraining}, which includes its node
  */
-public record Disk(DiskId id, NodeId node, String path, State state, long totalBytes, long freeBytes) {
+public record Disk(
+        DiskId id, NodeId node, String path, State state, long totalBytes, long freeBytes, boolean draining) {
     /** A disk is nearly full when its free space is below its size divided by this number. */
     private static final int NEARLY_FULL_FRACTION = 50;
 
@@ -42,6 +44,11 @@ public record Disk(DiskId id, NodeId node, String path, State state, long totalB
                 case UNRECOGNIZED -> throw new IllegalArgumentException("unknown disk state");
             };
         }
+    }
+
+    /** A disk that is not being drained. */
+    public Disk(DiskId id, NodeId node, String path, State state, long totalBytes, long freeBytes) {
+        this(id, node, path, state, totalBytes, freeBytes, false);
     }
 
     /** Represents an unknown disk at a path, so that the empty mount point does not become a new disk until an operator allows it. */
@@ -75,7 +82,11 @@ public record Disk(DiskId id, NodeId node, String path, State state, long totalB
     }
 
     public Disk withReport(State newState, long newTotalBytes, long newFreeBytes) {
-        return new Disk(id, node, path, newState, newTotalBytes, newFreeBytes);
+        return new Disk(id, node, path, newState, newTotalBytes, newFreeBytes, draining);
+    }
+
+    public Disk withDraining(boolean other) {
+        return new Disk(id, node, path, state, totalBytes, freeBytes, other);
     }
 
     public ValueMessages.Disk toMessage() {
@@ -86,6 +97,7 @@ public record Disk(DiskId id, NodeId node, String path, State state, long totalB
                 .setState(state.toMessage())
                 .setTotalBytes(totalBytes)
                 .setFreeBytes(freeBytes)
+                .setDraining(draining)
                 .build();
     }
 
@@ -96,6 +108,7 @@ public record Disk(DiskId id, NodeId node, String path, State state, long totalB
                 m.getPath(),
                 State.fromMessage(m.getState()),
                 m.getTotalBytes(),
-                m.getFreeBytes());
+                m.getFreeBytes(),
+                m.getDraining());
     }
 }

@@ -46,10 +46,10 @@ public final class FailureDomains {
                 continue;
             }
             boolean isLost = node.state() == Node.State.LOST;
-            if (!(isLost && node.draining())) {
+            if (!(isLost && map.isDraining(disk.id()))) {
                 expected.add(disk.id());
             }
-            if (!isLost && !node.draining() && disk.state() != Disk.State.FAILED) {
+            if (!isLost && !map.isDraining(disk.id()) && disk.state() != Disk.State.FAILED) {
                 serving.add(disk);
             }
         }
@@ -98,7 +98,7 @@ public final class FailureDomains {
         return index < parts.length ? parts[index] : "";
     }
 
-    /** The disks that have not failed, on nodes that are neither lost nor being drained. */
+    /** The disks that have not failed and are not being drained, on nodes that are not lost. */
     public List<Disk> serving() {
         return List.copyOf(serving);
     }

@@ -14,6 +14,7 @@ import io.coffer.proto.metadata.ValueMessages;
  * @param peerAddress the {@code host:port} of a metaserver's Raft traffic; empty for the other roles
  * @param state its liveness, as last seen by the leader of the system group
  * @param draining whether an operator is emptying it: it gets no new volumes, and its members move away
+ * @param maintenanceUntilMillis the end of the time in which it may be down without being declared lost; 0 if it is not in maintenance
  */
 public record Node(
         NodeId id,
@@ -23,7 +24,8 @@ public record Node(
         String address,
         String peerAddress,
         State state,
-        boolean draining) {
+        boolean draining,
+        long maintenanceUntilMillis) {
     /** The service that a node provides. */
     public enum Role {
         DATASERVER,
@@ -75,17 +77,39 @@ public record Node(
         }
     }
 
+    /** A node that is not in maintenance. */
+    public Node(
+            NodeId id,
+            Role role,
+            String name,
+            String location,
+            String address,
+            String peerAddress,
+            State state,
+            boolean draining) {
+        this(id, role, name, location, address, peerAddress, state, draining, 0);
+    }
+
     /** A dataserver that is up and has no name. */
     public Node(NodeId id, String location, String address) {
         this(id, Role.DATASERVER, "", location, address, "", State.UP, false);
     }
 
     public Node withState(State other) {
-        return new Node(id, role, name, location, address, peerAddress, other, draining);
+        return new Node(id, role, name, location, address, peerAddress, other, draining, maintenanceUntilMillis);
     }
 
     public Node withDraining(boolean other) {
-        return new Node(id, role, name, location, address, peerAddress, state, other);
+        return new Node(id, role, name, location, address, peerAddress, state, other, maintenanceUntilMillis);
+    }
+
+    public Node withMaintenanceUntil(long millis) {
+        return new Node(id, role, name, location, address, peerAddress, state, draining, millis);
+    }
+
+    /** True until the leader of the system group has ended the maintenance, so that only one clock decides. */
+    public boolean isInMaintenance() {
+        return maintenanceUntilMillis != 0;
     }
 
     /** Returns its name for messages, or its id if it has no name. */
@@ -103,6 +127,7 @@ public record Node(
                 .setPeerAddress(peerAddress)
                 .setState(state.toMessage())
                 .setDraining(draining)
+                .setMaintenanceUntilMillis(maintenanceUntilMillis)
                 .build();
     }
 
@@ -115,6 +140,7 @@ public record Node(
                 m.getAddress(),
                 m.getPeerAddress(),
                 State.fromMessage(m.getState()),
-                m.getDraining());
+                m.getDraining(),
+                m.getMaintenanceUntilMillis());
     }
 }

@@ -67,7 +67,7 @@ public final class DiskChoice {
         return disk.state() != Disk.State.FAILED
                 && node != null
                 && node.state() == Node.State.UP
-                && !node.draining()
+                && !map.isDraining(disk.id())
                 && sites.include(node);
     }
 

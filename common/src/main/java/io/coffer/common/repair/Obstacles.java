@@ -156,7 +156,7 @@ final class Obstacles {
 
     private static boolean isUsable(ClusterMap map, Disk disk) {
         Node node = map.nodes().get(disk.node());
-        return disk.hasRoom() && node != null && node.state() == Node.State.UP && !node.draining();
+        return disk.hasRoom() && node != null && node.state() == Node.State.UP && !map.isDraining(disk.id());
     }
 
     private static boolean holds(ClusterMap map, VolumeId id, Disk disk) {

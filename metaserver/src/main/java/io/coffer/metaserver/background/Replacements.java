@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Plans which volume members move to another disk: those that are gone, those on a disk that is too full, those on draining nodes, and those
+ * Plans which volume members move to another disk: those that are gone, those on a disk that is too full, those on draining disks, and those
  * for which {@link Rebalancing} finds a better disk. A pure function of the cluster map and the stalled members. No move adds a member to a
  * failure domain that already has the maximum.
  *
@@ -129,7 +129,6 @@ final class Replacements {
         List<Integer> draining = new ArrayList<>();
         for (int index = 0; index < volume.members().size(); index++) {
             Member member = volume.members().get(index);
-            Node node = map.nodes().get(member.node());
             if (map.isGone(member.location())) {
                 gone.add(index);
                 continue;
@@ -137,7 +136,7 @@ final class Replacements {
             if (isStalled(volume, member)) {
                 tooFull.add(index);
             }
-            if (node != null && node.draining()) {
+            if (map.isDraining(member.disk())) {
                 draining.add(index);
             }
         }

@@ -61,6 +61,7 @@ final class RenewedMap {
     Map<VolumeId, Volume> adopt(DiskSurvey survey, Map<VolumeId, VolumeKind> needed) {
         survey.nodes().forEach(this::put);
         survey.disks().forEach((location, disk) -> {
+            Disk known = before.disks().get(disk.disk());
             tx.put(
                     ClusterRows.DISKS,
                     ClusterRows.disk(disk.disk()),
@@ -70,8 +71,9 @@ final class RenewedMap {
                             disk.path(),
                             disk.state(),
                             disk.totalBytes(),
-                            disk.freeBytes()));
-            if (!before.disks().containsKey(disk.disk())) {
+                            disk.freeBytes(),
+                            known != null && known.draining()));
+            if (known == null) {
                 tx.put(
                         ClusterRows.DISK_REPORTS,
                         ClusterRows.diskReport(disk.disk()),

@@ -1,5 +1,6 @@
 package io.coffer.common.metadata.cluster;
 
+import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.MetadataGroup;
 import io.coffer.common.cluster.Node;
@@ -13,12 +14,13 @@ import io.coffer.common.metadata.SystemGroupCommand;
 import io.coffer.proto.metadata.AdoptionMessages;
 import io.coffer.proto.metadata.ClusterMessages;
 import io.coffer.proto.metadata.CommandMessages;
+import java.util.Collection;
 import java.util.List;
 
 /** Commands that change the nodes, disks and metadata groups on the cluster map. */
 public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<R> {
     /**
-     * Adds a node, or takes over its new addresses at its start: it is UP then, and as draining as before. INVALID_ARGUMENT when
+     * Adds a node, or takes over its new addresses at its start: it is UP then, and keeps its drain and its maintenance. INVALID_ARGUMENT when
      * another node has the name, or when the node had another role.
      */
     record RegisterNode(Node node) implements NodeCommand<Reply.Done> {
@@ -32,7 +34,7 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
         }
     }
 
-    /** What the leader's heartbeats say of a node. NO_SUCH_NODE. */
+    /** What the leader's heartbeats say of a node. LOST ends its maintenance. NO_SUCH_NODE. */
     record SetNodeState(NodeId node, Node.State state) implements NodeCommand<Reply.Done> {
         @Override
         public void writeTo(CommandMessages.Command.Builder envelope) {
@@ -53,6 +55,57 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
 
         public static SetNodeDraining fromMessage(ClusterMessages.SetNodeDraining m) {
             return new SetNodeDraining(IdCodec.node(m.getNode()), m.getDraining());
+        }
+    }
+
+    /**
+     * Begins, changes or ends the maintenance of a node. NO_SUCH_NODE; STALE_EPOCH if the maintenance of any node has changed since the sender
+     * has looked, so that two operators cannot each take down a node on which the other one relies.
+     *
+     * @param untilMillis 0 ends it
+     * @param expectedEnds the result of {@link #ends} for the nodes as the sender knows them
+     */
+    record SetNodeMaintenance(NodeId node, long untilMillis, List<Long> expectedEnds)
+            implements NodeCommand<Reply.Done> {
+        public SetNodeMaintenance {
+            expectedEnds = List.copyOf(expectedEnds);
+        }
+
+        public static SetNodeMaintenance of(ClusterMap known, NodeId node, long untilMillis) {
+            return new SetNodeMaintenance(node, untilMillis, ends(known.nodes().values()));
+        }
+
+        /** The times at which the maintenance of some nodes ends, in ascending order. */
+        public static List<Long> ends(Collection<Node> nodes) {
+            return nodes.stream()
+                    .filter(Node::isInMaintenance)
+                    .map(Node::maintenanceUntilMillis)
+                    .sorted()
+                    .toList();
+        }
+
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getSetNodeMaintenanceBuilder()
+                    .setNode(IdCodec.encode(node))
+                    .setUntilMillis(untilMillis)
+                    .addAllExpectedEnds(expectedEnds);
+        }
+
+        public static SetNodeMaintenance fromMessage(ClusterMessages.SetNodeMaintenance m) {
+            return new SetNodeMaintenance(IdCodec.node(m.getNode()), m.getUntilMillis(), m.getExpectedEndsList());
+        }
+    }
+
+    /** Begins or cancels the drain of one disk. The drain outlasts restarts and adoptions of the disk. NO_SUCH_DISK. */
+    record SetDiskDraining(DiskId disk, boolean draining) implements NodeCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getSetDiskDrainingBuilder().setDisk(IdCodec.encode(disk)).setDraining(draining);
+        }
+
+        public static SetDiskDraining fromMessage(ClusterMessages.SetDiskDraining m) {
+            return new SetDiskDraining(IdCodec.disk(m.getDisk()), m.getDraining());
         }
     }
 

@@ -127,6 +127,8 @@ public final class MetadataCodec {
             case REGISTER_DISK -> NodeCommand.RegisterDisk.fromMessage(m.getRegisterDisk());
             case REPORT_DISK -> NodeCommand.ReportDisk.fromMessage(m.getReportDisk());
             case ADOPT_DISKS -> NodeCommand.AdoptDisks.fromMessage(m.getAdoptDisks());
+            case SET_NODE_MAINTENANCE -> NodeCommand.SetNodeMaintenance.fromMessage(m.getSetNodeMaintenance());
+            case SET_DISK_DRAINING -> NodeCommand.SetDiskDraining.fromMessage(m.getSetDiskDraining());
             case REASSIGN_DISK -> NodeCommand.ReassignDisk.fromMessage(m.getReassignDisk());
             case REMOVE_DISK -> NodeCommand.RemoveDisk.fromMessage(m.getRemoveDisk());
             case SET_GROUP -> NodeCommand.SetGroup.fromMessage(m.getSetGroup());

@@ -70,7 +70,9 @@ final class AdoptionRules {
     }
 
     private static void move(Transaction tx, Disk disk, NodeId node, String path) {
-        NodeRules.put(tx, new Disk(disk.id(), node, path, disk.state(), disk.totalBytes(), disk.freeBytes()));
+        NodeRules.put(
+                tx,
+                new Disk(disk.id(), node, path, disk.state(), disk.totalBytes(), disk.freeBytes(), disk.draining()));
         if (!disk.path().isEmpty()) {
             NodeRules.put(tx, Disk.placeholder(disk.node(), disk.path()));
         }

@@ -17,9 +17,11 @@ import io.coffer.common.metadata.cluster.NodeCommand.RegisterNode;
 import io.coffer.common.metadata.cluster.NodeCommand.RemoveDisk;
 import io.coffer.common.metadata.cluster.NodeCommand.RemoveNode;
 import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
+import io.coffer.common.metadata.cluster.NodeCommand.SetDiskDraining;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroup;
 import io.coffer.common.metadata.cluster.NodeCommand.SetGroupBehind;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeDraining;
+import io.coffer.common.metadata.cluster.NodeCommand.SetNodeMaintenance;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeState;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
@@ -44,6 +46,8 @@ public final class NodeRules {
             case NodeCommand.RegisterNode c -> registerNode(tx, c);
             case NodeCommand.SetNodeState c -> setState(tx, c);
             case NodeCommand.SetNodeDraining c -> setDraining(tx, c);
+            case NodeCommand.SetNodeMaintenance c -> setMaintenance(tx, c);
+            case NodeCommand.SetDiskDraining c -> setDraining(tx, c);
             case NodeCommand.RemoveNode c -> removeNode(tx, stamp, c);
             case NodeCommand.RegisterDisk c -> registerDisk(tx, stamp, c);
             case NodeCommand.ReportDisk c -> reportDisk(tx, stamp, c);
@@ -66,7 +70,8 @@ public final class NodeRules {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "another node is called " + wanted.name());
         }
         boolean draining = existing != null && existing.draining();
-        put(tx, wanted.withState(Node.State.UP).withDraining(draining));
+        long maintenance = existing == null ? 0 : existing.maintenanceUntilMillis();
+        put(tx, wanted.withState(Node.State.UP).withDraining(draining).withMaintenanceUntil(maintenance));
         return Reply.DONE;
     }
 
@@ -84,12 +89,32 @@ public final class NodeRules {
     }
 
     static Reply setState(Transaction tx, SetNodeState c) throws RefusedException {
-        put(tx, require(tx, c.node()).withState(c.state()));
+        Node node = require(tx, c.node()).withState(c.state());
+        put(tx, c.state() == Node.State.LOST ? node.withMaintenanceUntil(0) : node);
         return Reply.DONE;
     }
 
     static Reply setDraining(Transaction tx, SetNodeDraining c) throws RefusedException {
         put(tx, require(tx, c.node()).withDraining(c.draining()));
+        return Reply.DONE;
+    }
+
+    private static Reply setMaintenance(Transaction tx, SetNodeMaintenance c) throws RefusedException {
+        Node node = require(tx, c.node());
+        if (!SetNodeMaintenance.ends(tx.all(ClusterRows.NODES, Keys.letter('n')))
+                .equals(c.expectedEnds())) {
+            throw new RefusedException(Refusal.STALE_EPOCH, "the maintenance of a node has changed");
+        }
+        if (node.state() == Node.State.LOST && c.untilMillis() != 0) {
+            throw new RefusedException(
+                    Refusal.INVALID_ARGUMENT, node.label() + " counts as lost already: start it first");
+        }
+        put(tx, node.withMaintenanceUntil(c.untilMillis()));
+        return Reply.DONE;
+    }
+
+    private static Reply setDraining(Transaction tx, SetDiskDraining c) throws RefusedException {
+        put(tx, requireDisk(tx, c.disk()).withDraining(c.draining()));
         return Reply.DONE;
     }
 
@@ -125,7 +150,7 @@ public final class NodeRules {
         if (existing != null && !existing.node().equals(disk.node())) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "the disk belongs to another node");
         }
-        put(tx, disk);
+        put(tx, disk.withDraining(existing != null && existing.draining()));
         if (existing != null) {
             DiskReport report = tx.get(ClusterRows.DISK_REPORTS, ClusterRows.diskReport(disk.id()));
             VolumeRules.markBehind(tx, disk.id(), missingSince(report, c.sequence()));

@@ -50,6 +50,9 @@ public final class VolumeRules {
 
     static Reply create(Transaction tx, CreateVolume c) throws RefusedException {
         checkMembers(tx, c.volume());
+        for (Member member : c.volume().members()) {
+            refuseDraining(tx, member);
+        }
         Allocators ids = Allocators.read(tx).nextVolume();
         tx.put(ClusterRows.ALLOCATORS, ClusterRows.ALLOCATORS_ROW, ids);
         return put(tx, with(c.volume(), ids.volume(), 1, c.volume().members()));
@@ -75,6 +78,7 @@ public final class VolumeRules {
         for (int index = 0; index < wanted.members().size(); index++) {
             Member after = wanted.members().get(index);
             if (index >= existing.members().size()) {
+                refuseDraining(tx, after);
                 members.add(new Member(after.node(), after.disk(), Member.BEHIND_FROM_THE_START, null, false));
                 count(tx, wanted.id(), index);
                 continue;
@@ -84,6 +88,7 @@ public final class VolumeRules {
                 // A member falls behind and catches up without a new epoch, so the caller's copy may be outdated.
                 members.add(before);
             } else {
+                refuseDraining(tx, after);
                 Member successor = successor(before, after);
                 members.add(before.isCurrent() ? successor : withMissedWrites(tx, successor));
                 count(tx, wanted.id(), index);
@@ -134,6 +139,13 @@ public final class VolumeRules {
 
     private static Member withMissedWrites(Transaction tx, Member member) {
         return ClusterVersionRules.hasReached(tx, KnownVersions.DISK_FAULTS) ? member.withMissedWrites() : member;
+    }
+
+    /** A plan from before the drain began must not put a member on a disk that an operator has seen empty. */
+    private static void refuseDraining(Transaction tx, Member added) throws RefusedException {
+        if (NodeRules.requireDisk(tx, added.disk()).draining()) {
+            throw new RefusedException(Refusal.STALE_EPOCH, "disk " + added.disk() + " is being drained");
+        }
     }
 
     private static void checkMembers(Transaction tx, Volume volume) throws RefusedException {
