@@ -3,6 +3,8 @@ package io.coffer.common.chunk;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.RepairReport;
 import io.coffer.common.id.DiskId;
+import io.coffer.common.id.VolumeId;
+import java.util.Map;
 
 /**
  * The status of a disk as its own node reports it.
@@ -13,6 +15,7 @@ import io.coffer.common.id.DiskId;
  * @param obeyedRevision the highest revision of the cluster map that the disk's node has obeyed, as the disk remembers it; 0 if it
  *     doesn't. Metadata with a lower one were restored from an older copy
  * @param repair the report of the disk's node, which comes with the first of its disks; {@link RepairReport#IDLE} with the others
+ * @param members the bytes of each volume that has any on the disk; empty if the node's release does not report them
  */
 public record DiskStatus(
         DiskId disk,
@@ -24,7 +27,12 @@ public record DiskStatus(
         long sequence,
         String reason,
         long obeyedRevision,
-        RepairReport repair) {
+        RepairReport repair,
+        Map<VolumeId, MemberBytes> members) {
+    public DiskStatus {
+        members = Map.copyOf(members);
+    }
+
     /** A disk without a report of repair. */
     public DiskStatus(
             DiskId disk,
@@ -36,7 +44,18 @@ public record DiskStatus(
             long sequence,
             String reason,
             long obeyedRevision) {
-        this(disk, path, state, totalBytes, freeBytes, liveBytes, sequence, reason, obeyedRevision, RepairReport.IDLE);
+        this(
+                disk,
+                path,
+                state,
+                totalBytes,
+                freeBytes,
+                liveBytes,
+                sequence,
+                reason,
+                obeyedRevision,
+                RepairReport.IDLE,
+                Map.of());
     }
 
     /** A disk that remembers no revision. */
@@ -54,6 +73,11 @@ public record DiskStatus(
 
     public DiskStatus withRepair(RepairReport report) {
         return new DiskStatus(
-                disk, path, state, totalBytes, freeBytes, liveBytes, sequence, reason, obeyedRevision, report);
+                disk, path, state, totalBytes, freeBytes, liveBytes, sequence, reason, obeyedRevision, report, members);
+    }
+
+    public DiskStatus withMembers(Map<VolumeId, MemberBytes> bytes) {
+        return new DiskStatus(
+                disk, path, state, totalBytes, freeBytes, liveBytes, sequence, reason, obeyedRevision, repair, bytes);
     }
 }

@@ -191,6 +191,18 @@ public record ClusterMap(
                 .count();
     }
 
+    /** The free part of the fullest among a volume's disks that have not failed, from 0 to 1. */
+    public double leastFreeFraction(Volume volume) {
+        double least = 1;
+        for (Member member : volume.members()) {
+            Disk disk = disks.get(member.disk());
+            if (disk != null && disk.state() != Disk.State.FAILED) {
+                least = Math.min(least, disk.freeFraction());
+            }
+        }
+        return least;
+    }
+
     /** See {@link Disk#isNearlyFull}; false for an unknown disk. */
     public boolean isNearlyFull(DiskId id) {
         Disk disk = disks.get(id);

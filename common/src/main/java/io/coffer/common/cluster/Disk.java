@@ -76,6 +76,11 @@ public record Disk(
         return state == State.READ_ONLY && isNearlyFull();
     }
 
+    /** The free part of the disk, from 0 to 1. */
+    public double freeFraction() {
+        return totalBytes == 0 ? 0 : (double) freeBytes / totalBytes;
+    }
+
     /** Whether it may get new members. */
     public boolean hasRoom() {
         return state == State.HEALTHY && !isNearlyFull();

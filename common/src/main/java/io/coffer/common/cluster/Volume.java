@@ -1,6 +1,7 @@
 package io.coffer.common.cluster;
 
 import io.coffer.common.codec.Messages;
+import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.proto.metadata.ValueMessages;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.List;
 /**
  * A placement group: a protection scheme and an ordered list of members.
  *
- * @param epoch rises with every change of members or state; every chunk write carries it, so that a stale map is detected
+ * @param epoch rises with every change of members, and when the volume becomes read-only; every chunk write carries it, so that a stale map is detected
  * @param policy the {@link VolumeKind} that it was created for, as text; all volumes of a kind have the same scheme
  * @param members a member's position is the index of the chunks that it stores
  */
@@ -17,6 +18,9 @@ public record Volume(
     /** Whether new extents may go into the volume. */
     public enum State {
         OPEN,
+        /** It has reached its size, or is about to move. Writes under way still succeed, and it may be opened again. */
+        CLOSED,
+        /** It is never opened again, and is deleted once it is empty. */
         READ_ONLY
     }
 
@@ -30,6 +34,15 @@ public record Volume(
         }
     }
 
+    /** The disks of the members, by slot. */
+    public List<DiskId> disks() {
+        return members.stream().map(Member::disk).toList();
+    }
+
+    public Volume with(State other) {
+        return new Volume(id, epoch, policy, scheme, other, members);
+    }
+
     public ValueMessages.Volume toMessage() {
         ValueMessages.Volume.Builder m = ValueMessages.Volume.newBuilder()
                 .setId(id.value())
@@ -39,6 +52,7 @@ public record Volume(
                 .setState(
                         switch (state) {
                             case OPEN -> ValueMessages.VolumeState.OPEN;
+                            case CLOSED -> ValueMessages.VolumeState.VOLUME_CLOSED;
                             case READ_ONLY -> ValueMessages.VolumeState.VOLUME_READ_ONLY;
                         });
         for (Member member : members) {
@@ -55,6 +69,7 @@ public record Volume(
                 ProtectionScheme.fromMessage(m.getScheme()),
                 switch (m.getState()) {
                     case OPEN -> State.OPEN;
+                    case VOLUME_CLOSED -> State.CLOSED;
                     case VOLUME_READ_ONLY -> State.READ_ONLY;
                     case UNRECOGNIZED -> throw new IllegalArgumentException("unknown volume state");
                 },

@@ -70,7 +70,11 @@ public enum JobKind {
             "Carries out the deletions that a disk has missed while it was away."),
     REWRAP(Ownership.LEASE, Pause.ALLOWED, "rows", "Wraps data keys with the newest version of their master key."),
     ROOT_KEY_WATCH(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Checks the root keys and renews their tokens."),
-    VOLUME_CREATION(Ownership.LEADER, Pause.REFUSED, "", "Creates the volumes that protection policies need."),
+    VOLUME_CREATION(
+            Ownership.LEADER,
+            Pause.REFUSED,
+            "",
+            "Creates the volumes that protection policies need, and closes full ones."),
     VOLUME_DELETION(Ownership.LEADER, Pause.REFUSED, "", "Deletes unused volumes.");
 
     /** Which processes do a job's work. */

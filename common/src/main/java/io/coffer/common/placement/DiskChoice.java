@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Chooses disks for volume members. Among the allowed disks that are not overloaded, it prefers the one farthest from the other members, then
@@ -32,6 +33,11 @@ public final class DiskChoice {
 
     private static final int OVERLOAD_SLACK = 2;
 
+    /** The bounds of the factor by which free space changes a disk's share of new data, so that one new disk does not limit all writes. */
+    private static final double MIN_PREFERENCE = 0.25;
+
+    private static final double MAX_PREFERENCE = 2;
+
     private final FailureDomains domains;
     private final Map<VolumeKind, Spread> spreads = new HashMap<>();
     private final List<Disk> usable;
@@ -44,19 +50,30 @@ public final class DiskChoice {
     private record Candidate(Disk disk, boolean overloaded, long crowding, double load) {}
 
     public DiskChoice(ClusterMap map) {
-        this(map, Sites.ANY);
+        this(map, Sites.ANY, false);
     }
 
-    /** Considers only the disks of some sites, so that shares are computed among these. */
-    DiskChoice(ClusterMap map, Sites sites) {
+    /**
+     * Considers only the disks of some sites, so that shares are computed among these.
+     *
+     * @param forNewData whether emptier disks get a larger share than their size alone would give them
+     */
+    DiskChoice(ClusterMap map, Sites sites, boolean forNewData) {
         this.domains = new FailureDomains(map);
         this.usable = map.disks().values().stream()
                 .filter(disk -> isUsable(map, disk, sites))
                 .sorted(Comparator.comparing(disk -> disk.id().value()))
                 .toList();
-        double largest = usable.stream().mapToLong(Disk::totalBytes).reduce(1, Math::max);
+        double meanFree =
+                usable.stream().mapToDouble(Disk::freeFraction).average().orElse(0);
+        ToDoubleFunction<Disk> size = disk -> forNewData && meanFree > 0
+                ? disk.totalBytes() * Math.clamp(disk.freeFraction() / meanFree, MIN_PREFERENCE, MAX_PREFERENCE)
+                : disk.totalBytes();
+        double largest = usable.stream().mapToDouble(size).reduce(1, Math::max);
         for (Disk disk : usable) {
-            weights.put(disk.id(), Math.clamp(Math.round(SIZE_STEPS * (disk.totalBytes() / largest)), 1, SIZE_STEPS));
+            weights.put(
+                    disk.id(),
+                    Math.clamp(Math.round(SIZE_STEPS * (size.applyAsDouble(disk) / largest)), 1, SIZE_STEPS));
         }
         this.allWeights =
                 weights.values().stream().mapToLong(Integer::longValue).sum();
@@ -129,15 +146,17 @@ public final class DiskChoice {
         return usable.stream()
                 .filter(disk -> spread.isInside(disk.id()) && allowed.test(disk))
                 .map(disk -> new Candidate(
-                        disk,
-                        isOverloaded(disk.id()),
-                        spread.crowding(disk.id(), chosen),
-                        (memberships(disk.id()) + 0.5) / weights.getOrDefault(disk.id(), 1)))
+                        disk, isOverloaded(disk.id()), spread.crowding(disk.id(), chosen), load(disk.id())))
                 .min(Comparator.comparing(Candidate::overloaded)
                         .thenComparingLong(Candidate::crowding)
                         .thenComparingDouble(Candidate::load)
                         .thenComparingInt(candidate -> sharedVolumes(candidate.disk(), chosen)))
                 .map(Candidate::disk);
+    }
+
+    /** The counted members of a disk in relation to its weight. */
+    double load(DiskId disk) {
+        return (memberships(disk) + 0.5) / weights.getOrDefault(disk, 1);
     }
 
     private int sharedVolumes(Disk disk, Collection<DiskId> chosen) {

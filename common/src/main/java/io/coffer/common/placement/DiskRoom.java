@@ -9,18 +9,24 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Estimates whether a disk has room for a member. The cluster map has the free bytes of disks but not the sizes of members, so these are
- * derived from the used bytes, which may include other files. Members that are being filled count with their whole size.
+ * Decides whether a disk has room for a member. The size of a member that no dataserver has reported is estimated from the used bytes of its
+ * volume's disks, which may include other files. The bytes that members have yet to receive count as used.
  */
 public final class DiskRoom {
     /** A disk has ample room if its size divided by this number stays free. */
     private static final int AMPLE_FRACTION = 10;
 
     private final ClusterMap map;
+    private final MemberSizes sizes;
     private final Map<DiskId, Integer> members = new HashMap<>();
     private final Map<DiskId, Long> reserved = new HashMap<>();
 
     public DiskRoom(ClusterMap map) {
+        this(map, MemberSizes.UNKNOWN);
+    }
+
+    public DiskRoom(ClusterMap map, MemberSizes sizes) {
+        this.sizes = sizes;
         this.map = map;
         for (Volume volume : map.volumes().values()) {
             volume.members().forEach(member -> members.merge(member.disk(), 1, Integer::sum));
@@ -28,7 +34,8 @@ public final class DiskRoom {
         for (Volume volume : map.volumes().values()) {
             for (Member member : volume.members()) {
                 if (member.isBehindFromTheStart()) {
-                    reserve(member.disk(), memberBytes(volume));
+                    long copied = sizes.on(member.disk(), volume.id()).live();
+                    reserve(member.disk(), Math.max(0, memberBytes(volume) - copied));
                 }
             }
         }
@@ -40,8 +47,13 @@ public final class DiskRoom {
         return disk == null ? 0 : (disk.totalBytes() - disk.freeBytes()) / members.getOrDefault(id, 1);
     }
 
-    /** Estimates the size of a volume's members as the lowest mean among its disks, which other files distort least. Empty members are ignored. */
+    /** The size of a volume's members, reported or else estimated. */
     public long memberBytes(Volume volume) {
+        return sizes.of(volume).orElseGet(() -> estimate(volume));
+    }
+
+    /** Estimates the size of a volume's members as the lowest mean among its disks, which other files distort least. Empty members are ignored. */
+    private long estimate(Volume volume) {
         return volume.members().stream()
                 .filter(member -> !map.isGone(member.location()))
                 .filter(member -> !member.isBehindFromTheStart() || map.isNearlyFull(member.disk()))

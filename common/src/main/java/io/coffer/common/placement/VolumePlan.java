@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Plans the volumes of a kind that have to be created so that every disk has its share: a pure function of the cluster map. The plan only adds
- * volumes. A new disk gets new volumes, which it shares with the least used of the other disks.
+ * Plans the volumes of a kind that have to be opened so that every disk has its share of the open ones: a pure function of the cluster map. The
+ * share grows with a disk's size and free space. A new disk gets new volumes, which it shares with the least used of the other disks.
  *
  * <p>One full member prevents writes to its volume. New volumes therefore use only disks with room, and a disk with room gets another volume
  * when each of its volumes has a nearly full member.
@@ -49,13 +49,15 @@ public final class VolumePlan {
     private final Map<DiskId, Integer> firsts = new HashMap<>();
     private int volumes;
 
-    private VolumePlan(ClusterMap map, VolumeKind kind) {
+    private VolumePlan(ClusterMap map, VolumeKind kind, Set<VolumeId> closing) {
         this.map = map;
         this.kind = kind;
         this.room = new DiskRoom(map);
-        this.choice = new DiskChoice(map, kind.sites());
+        this.choice = new DiskChoice(map, kind.sites(), true);
         for (Volume volume : map.volumes().values()) {
-            if (volume.policy().equals(kind.toString()) && volume.state() == Volume.State.OPEN) {
+            if (volume.policy().equals(kind.toString())
+                    && volume.state() == Volume.State.OPEN
+                    && !closing.contains(volume.id())) {
                 count(volume.members());
             }
         }
@@ -72,10 +74,28 @@ public final class VolumePlan {
 
     /** Returns the volumes to create, in order and up to the limit; none while too few disks have room for one. */
     public static List<Volume> missing(ClusterMap map, VolumeKind kind, int limit) {
-        return new VolumePlan(map, kind).missing(limit);
+        return missing(map, kind, Set.of(), List.of(), limit);
     }
 
-    private List<Volume> missing(int limit) {
+    /**
+     * Returns the volumes to create or to open again. The latter are those that are closed.
+     *
+     * @param closing open volumes that do not count, because they are about to be closed
+     * @param spare closed volumes of the kind that may be opened instead of creating one, which keeps the cluster map small
+     */
+    public static List<Volume> missing(
+            ClusterMap map, VolumeKind kind, Set<VolumeId> closing, List<Volume> spare, int limit) {
+        return new VolumePlan(map, kind, closing).missing(new ArrayList<>(spare), limit);
+    }
+
+    /** Whether enough disks have room for another volume of a kind. */
+    public static boolean hasRoomForOne(ClusterMap map, VolumeKind kind) {
+        return new VolumePlan(map, kind, Set.of())
+                .next(disk -> true, Disk::hasRoom)
+                .isPresent();
+    }
+
+    private List<Volume> missing(List<Volume> spare, int limit) {
         List<Volume> missing = new ArrayList<>();
         int disks = choice.usable().size();
         int wanted = Math.max(
@@ -85,9 +105,9 @@ public final class VolumePlan {
                                 CODED_MEMBERS_PER_DISK * disks, kind.scheme().width())
                         : VOLUMES_PER_DISK * disks);
         while (missing.size() < limit) {
-            Optional<Volume> next = next(
-                    disk -> volumes < wanted || lacksShare(disk.id(), wanted) || !reachable.contains(disk.id()),
-                    Disk::hasRoom);
+            Predicate<Disk> needsOne =
+                    disk -> volumes < wanted || lacksShare(disk.id(), wanted) || !reachable.contains(disk.id());
+            Optional<Volume> next = next(needsOne, Disk::hasRoom).map(fresh -> substitute(fresh, spare, needsOne));
             if (next.isEmpty() && volumes == 0) {
                 // Without any volume, writers could not tell that the disks are full.
                 next = next(disk -> true, disk -> true);
@@ -96,9 +116,26 @@ public final class VolumePlan {
                 break;
             }
             missing.add(next.get());
+            spare.remove(next.get());
             count(next.get().members());
         }
         return missing;
+    }
+
+    /** Prefers a spare volume that serves a disk in need, unless its fullest disk has less than half the room of the new volume's. */
+    private Volume substitute(Volume fresh, List<Volume> spare, Predicate<Disk> needsOne) {
+        double least = map.leastFreeFraction(fresh) / 2;
+        Map<DiskId, Disk> withRoom = new HashMap<>();
+        choice.usable().stream()
+                .filter(disk -> disk.hasRoom() && disk.freeFraction() >= least)
+                .forEach(disk -> withRoom.put(disk.id(), disk));
+        return spare.stream()
+                .filter(volume -> withRoom.keySet().containsAll(volume.disks()))
+                .filter(volume -> volume.disks().stream().map(withRoom::get).anyMatch(needsOne))
+                .filter(volume -> choice.spread(kind).isSatisfiedBy(volume.disks()))
+                .min(Comparator.comparingDouble(volume ->
+                        volume.disks().stream().mapToDouble(choice::load).sum()))
+                .orElse(fresh);
     }
 
     private boolean isCoded() {

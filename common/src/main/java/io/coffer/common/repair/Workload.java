@@ -9,6 +9,7 @@ import io.coffer.common.cluster.Volume;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.placement.MemberSizes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +20,9 @@ import java.util.OptionalLong;
 /**
  * Estimates the bytes that the unsettled members lack, and the time to repair them at the dataservers' present rates.
  *
- * <p>A dataserver counts a member's missing bytes when it starts that member's comparison. Until then, a member that starts empty is assumed
- * to be as large as the average member on the disks of its volume's current members. That may be far off for one volume, but the errors cancel
- * out over the volumes of a lost disk. The writes that a member has missed while it was away cannot be estimated.
+ * <p>A dataserver counts a member's missing bytes when it starts that member's comparison. Until then, a member that starts empty is as large
+ * as the other members of its volume. If their dataservers do not report that size, the average member on their disks is taken instead.
+ * The writes that a member has missed while it was away cannot be estimated.
  */
 final class Workload {
     private record Slot(VolumeId volume, int index) {}
@@ -34,10 +35,12 @@ final class Workload {
     /** The missing bytes of each node's members. Members that wait for a disk belong to no node yet. */
     private final Map<NodeId, Long> leftOnNode = new HashMap<>();
 
+    private final MemberSizes sizes;
     private long leftBytes;
     private int uncounted;
 
     Workload(ClusterMap map, List<DiskStatus> disks, List<UnsettledMember> unsettled) {
+        sizes = new MemberSizes(disks);
         disks.forEach(status -> note(map, status));
         for (Volume volume : map.volumes().values()) {
             volume.members().forEach(member -> membersOnDisk.merge(member.disk(), 1, Integer::sum));
@@ -79,6 +82,10 @@ final class Workload {
     }
 
     private OptionalLong estimate(Volume volume) {
+        OptionalLong reported = sizes.of(volume);
+        if (reported.isPresent()) {
+            return reported;
+        }
         OptionalDouble average = volume.members().stream()
                 .filter(member -> member.isCurrent() && liveBytes.containsKey(member.disk()))
                 .mapToLong(member ->

@@ -527,15 +527,16 @@ public final class ChunkDisk implements AutoCloseable {
 
     public DiskStatus status() {
         return new DiskStatus(
-                id(),
-                path(),
-                disk.health().state(),
-                disk.totalBytes(),
-                disk.freeBytes(),
-                uses.liveBytes(),
-                disk.durableBefore(),
-                disk.health().reason(),
-                disk.directory().obeyedRevision());
+                        id(),
+                        path(),
+                        disk.health().state(),
+                        disk.totalBytes(),
+                        disk.freeBytes(),
+                        uses.liveBytes(),
+                        disk.durableBefore(),
+                        disk.health().reason(),
+                        disk.directory().obeyedRevision())
+                .withMembers(uses.memberBytes(disk));
     }
 
     /** Fails the disk if the map gives it to another node. Otherwise it remembers the revision after {@link #storeObeyed}, or when it is closed. */

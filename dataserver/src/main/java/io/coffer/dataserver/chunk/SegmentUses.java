@@ -1,8 +1,12 @@
 package io.coffer.dataserver.chunk;
 
+import io.coffer.common.chunk.MemberBytes;
+import io.coffer.common.id.VolumeId;
+import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.disk.Segment;
 import io.coffer.dataserver.format.SegmentHeader;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -52,6 +56,21 @@ final class SegmentUses {
 
     Collection<Map.Entry<Long, SegmentUse>> all() {
         return uses.entrySet();
+    }
+
+    /** Sums the data segments of each volume. A segment belongs to one volume member. */
+    Map<VolumeId, MemberBytes> memberBytes(LocalDisk disk) {
+        Map<VolumeId, MemberBytes> members = new HashMap<>();
+        uses.forEach((id, use) -> {
+            Segment segment = disk.segment(id);
+            long volume = segment == null ? 0 : segment.volume();
+            if (segment != null && volume != 0 && segment.generation() == use.generation()) {
+                long written = segment.tail() - SegmentHeader.RECORDS_START - use.erasedBytes();
+                MemberBytes bytes = new MemberBytes(use.liveBytes(), Math.max(use.liveBytes(), written));
+                members.merge(new VolumeId(volume), bytes, MemberBytes::plus);
+            }
+        });
+        return members;
     }
 
     long liveBytes() {

@@ -9,6 +9,7 @@ import io.coffer.common.chunk.ChunkPage;
 import io.coffer.common.chunk.ChunkWriter;
 import io.coffer.common.chunk.Deletion;
 import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.chunk.MemberBytes;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
@@ -118,7 +119,11 @@ final class SimulatedChunks implements OwnChunks {
         DiskStatus status() {
             long used = usedBytes();
             Disk.State state = isFull() ? Disk.State.READ_ONLY : Disk.State.HEALTHY;
-            return new DiskStatus(id, "/" + id, state, capacity, isFull() ? 0 : capacity - used, used, sequence, "");
+            Map<VolumeId, MemberBytes> members = new HashMap<>();
+            chunks.forEach((key, stored) -> members.merge(
+                    key.volume(), new MemberBytes(stored.bytes.length, stored.bytes.length), MemberBytes::plus));
+            return new DiskStatus(id, "/" + id, state, capacity, isFull() ? 0 : capacity - used, used, sequence, "")
+                    .withMembers(members);
         }
     }
 

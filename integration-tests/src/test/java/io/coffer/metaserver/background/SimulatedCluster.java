@@ -111,8 +111,8 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
         Chunks chunks = new Chunks(this);
         orphanNotes = new OrphanNotes(calls);
         reporter = new DiskReporter(calls, this::statuses, groups, orphanNotes, time);
-        keeper = new VolumeKeeper(calls, groups, () -> List.of(policy.name()), false);
-        replacer = new MemberReplacer(calls, groups, time);
+        keeper = new VolumeKeeper(calls, groups, this::statuses, time, () -> List.of(policy.name()), false);
+        replacer = new MemberReplacer(calls, groups, this::statuses, time);
         reclaimer = new Reclaimer(
                 calls,
                 chunks,

@@ -123,7 +123,7 @@ public final class Background implements Closeable, Measured {
         OrphanCollector returned = OrphanCollector.ofReturned(calls, oneDisk, groups, clock, age, notes);
         OrphanCollector allowed = OrphanCollector.ofAllowed(calls, oneDisk, groups, clock, age, notes);
         BucketPurger purger = new BucketPurger(calls, groups, clock);
-        VolumeKeeper keeper = new VolumeKeeper(calls, groups, policies, heartbeats.isEmpty());
+        VolumeKeeper keeper = new VolumeKeeper(calls, groups, disks, ticker, policies, heartbeats.isEmpty());
         List<Job> ofSystemGroup = List.of(
                 Job.of(JobKind.REPAIR_WATCH, repair, busy, pace.disks()),
                 Job.of(JobKind.ORPHAN_SCAN, holding(orphans, all), pace.orphanPage(), pace.orphans())
@@ -142,7 +142,11 @@ public final class Background implements Closeable, Measured {
                         new UnusedVolumes(calls, groups, policies, ticker),
                         busy,
                         pace.volumes()),
-                Job.of(JobKind.MEMBER_REPLACEMENT, new MemberReplacer(calls, groups, ticker), busy, pace.volumes()),
+                Job.of(
+                        JobKind.MEMBER_REPLACEMENT,
+                        new MemberReplacer(calls, groups, disks, ticker),
+                        busy,
+                        pace.volumes()),
                 Job.of(JobKind.DISK_REMOVAL, new ReplacedDisks(calls, groups), busy, pace.volumes()),
                 Job.of(
                         JobKind.DISK_REPORTS,

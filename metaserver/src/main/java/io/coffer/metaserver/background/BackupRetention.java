@@ -40,7 +40,7 @@ public record BackupRetention(Duration keepDeleted, int minFreePercent) {
     boolean isShortOfSpace(ClusterMap map, Predicate<Volume> isUnneeded, Map<DiskId, Long> freed) {
         Map<String, Boolean> hasRoom = new HashMap<>();
         for (Volume volume : map.volumes().values()) {
-            if (!isUnneeded.test(volume)) {
+            if (volume.state() == Volume.State.OPEN && !isUnneeded.test(volume)) {
                 hasRoom.merge(
                         volume.policy(),
                         volume.members().stream().noneMatch(member -> isNearlyFull(map, member, freed)),

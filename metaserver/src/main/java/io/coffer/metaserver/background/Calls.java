@@ -52,6 +52,10 @@ final class Calls {
         return ask(GroupId.SYSTEM, new ClusterQuery.GetClusterMap()).map();
     }
 
+    boolean hasReached(int clusterVersion) throws MetadataUnavailableException, RefusedException, InterruptedException {
+        return ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() >= clusterVersion;
+    }
+
     long now() {
         return clock.millis();
     }

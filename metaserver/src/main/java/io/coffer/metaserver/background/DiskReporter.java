@@ -41,6 +41,14 @@ final class DiskReporter implements Step {
     @FunctionalInterface
     interface Statuses {
         List<DiskStatus> of(Node node);
+
+        /** The statuses of all dataservers that are up. */
+        default List<DiskStatus> all(ClusterMap map) {
+            return map.nodes().values().stream()
+                    .filter(node -> node.role() == Node.Role.DATASERVER && node.state() == Node.State.UP)
+                    .flatMap(node -> of(node).stream())
+                    .toList();
+        }
     }
 
     private record Reported(long sequence, long atNanos) {}

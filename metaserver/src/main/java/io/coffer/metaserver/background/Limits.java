@@ -85,6 +85,9 @@ final class Limits {
     /** Volumes made of one kind by one step. */
     static final int VOLUMES_PER_STEP = 32;
 
+    /** A volume stays closed for at least this long, so that a move for which it was closed can begin. */
+    static final Duration REOPENED_AFTER = Duration.ofMinutes(1);
+
     /** Volumes whose members one step replaces. */
     static final int MOVES_PER_STEP = 32;
 

@@ -4,9 +4,8 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
-import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
-import io.coffer.common.metadata.cluster.VolumeCommand.UpdateVolume;
+import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,9 +16,11 @@ final class MemberReplacer implements Step {
 
     private final Calls calls;
     private final Groups groups;
+    private final DiskReporter.Statuses statuses;
     private final StalledMembers stalled;
 
-    MemberReplacer(Calls calls, Groups groups, Ticker ticker) {
+    MemberReplacer(Calls calls, Groups groups, DiskReporter.Statuses statuses, Ticker ticker) {
+        this.statuses = statuses;
         this.stalled = new StalledMembers(ticker);
         this.calls = calls;
         this.groups = groups;
@@ -32,12 +33,10 @@ final class MemberReplacer implements Step {
             return Progress.DONE;
         }
         ClusterMap map = calls.map();
-        Replacements.Plan plan = Replacements.of(map, stalled.of(map), Limits.MOVES_PER_STEP);
+        Replacements.Plan plan =
+                Replacements.of(map, new MemberSizes(statuses.all(map)), stalled.of(map), Limits.MOVES_PER_STEP);
         for (Replacements.Move move : plan.moves()) {
-            try {
-                calls.tell(
-                        GroupId.SYSTEM,
-                        new UpdateVolume(move.after(), move.before().epoch()));
+            if (WantedVolumes.update(calls, move.after())) {
                 for (int index : move.indexes()) {
                     LOG.info(
                             "volume {}: member {} moves from disk {} to disk {}",
@@ -46,11 +45,6 @@ final class MemberReplacer implements Step {
                             move.before().members().get(index).disk(),
                             move.after().members().get(index).disk());
                 }
-            } catch (RefusedException e) {
-                if (e.refusal() != Refusal.STALE_EPOCH) {
-                    throw e;
-                }
-                LOG.info("volume {} has changed meanwhile", move.before().id().value());
             }
         }
         return plan.moves().isEmpty() ? Progress.DONE : Progress.MORE;

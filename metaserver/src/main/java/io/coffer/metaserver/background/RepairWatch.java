@@ -3,7 +3,6 @@ package io.coffer.metaserver.background;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.cluster.Node;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
@@ -111,10 +110,7 @@ final class RepairWatch implements Step, Measured {
 
     private RepairOutlook look() throws MetadataUnavailableException, RefusedException, InterruptedException {
         ClusterMap map = calls.map();
-        List<DiskStatus> disks = map.nodes().values().stream()
-                .filter(node -> node.role() == Node.Role.DATASERVER && node.state() == Node.State.UP)
-                .flatMap(node -> statuses.of(node).stream())
-                .toList();
+        List<DiskStatus> disks = statuses.all(map);
         StandInBacklog standIns = StandInBacklog.NONE;
         if (calls.ask(GroupId.SYSTEM, new ClusterQuery.GetClusterId()).version() >= KnownVersions.ERASURE_CODES) {
             for (GroupId group : groups.all()) {

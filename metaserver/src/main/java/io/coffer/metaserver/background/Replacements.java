@@ -12,6 +12,7 @@ import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.placement.DiskChoice;
 import io.coffer.common.placement.DiskRoom;
+import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.repair.Completeness;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -74,10 +75,10 @@ final class Replacements {
     /** @param slots the slots that may get another disk now */
     private record Request(Volume volume, Reason reason, int spare, List<Integer> slots) {}
 
-    private Replacements(ClusterMap map, Set<StalledMembers.Slot> stalled) {
+    private Replacements(ClusterMap map, MemberSizes sizes, Set<StalledMembers.Slot> stalled) {
         this.map = map;
         this.stalled = stalled;
-        this.room = new DiskRoom(map);
+        this.room = new DiskRoom(map, sizes);
         this.choice = new DiskChoice(map);
         for (Volume volume : map.volumes().values()) {
             choice.count(volume.members());
@@ -93,8 +94,8 @@ final class Replacements {
     }
 
     /** @param limit the maximum number of moves */
-    static Plan of(ClusterMap map, Set<StalledMembers.Slot> stalled, int limit) {
-        return new Replacements(map, stalled).plan(limit);
+    static Plan of(ClusterMap map, MemberSizes sizes, Set<StalledMembers.Slot> stalled, int limit) {
+        return new Replacements(map, sizes, stalled).plan(limit);
     }
 
     private Plan plan(int limit) {

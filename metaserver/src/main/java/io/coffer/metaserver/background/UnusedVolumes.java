@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * Deletes the volumes that take no new extents and hold none. Their members would otherwise count for the store's health, and keep their disks
  * from being removed.
  *
- * <p>A volume must be found empty twice. After the first search it is closed in the map and fenced in every bucket group, so that no writer with an
+ * <p>A volume must be found empty twice. After the first search it is made read-only in the map and fenced in every bucket group, so that no writer with an
  * older map can commit an extent in it. The second search is therefore final. Extents that wait to be reclaimed count, and so a volume stays while
  * deleted data are kept in it for a backup. A new leader starts over. Used by one thread.
  */
@@ -75,15 +75,15 @@ final class UnusedVolumes implements Step {
         this.ticker = ticker;
     }
 
-    /** Tests whether a volume is closed, or of a kind that no policy asks for. While the configured policies are unknown, every kind is needed. */
+    /** Tests whether a volume is read-only, or of a kind that no policy asks for. While the configured policies are unknown, every kind is needed. */
     static Predicate<Volume> unneeded(ClusterMap map, List<String> policies) {
         List<ProtectionPolicy> configured =
                 policies.stream().flatMap(name -> map.policy(name).stream()).toList();
         Set<String> wanted = WantedVolumes.kinds(map, configured).stream()
                 .map(VolumeKind::toString)
                 .collect(Collectors.toSet());
-        return volume ->
-                volume.state() != Volume.State.OPEN || (!configured.isEmpty() && !wanted.contains(volume.policy()));
+        return volume -> volume.state() == Volume.State.READ_ONLY
+                || (!configured.isEmpty() && !wanted.contains(volume.policy()));
     }
 
     @Override
@@ -168,13 +168,12 @@ final class UnusedVolumes implements Step {
                         "deleted volume {} of kind {}, which was empty and no longer needed",
                         id.value(),
                         volume.policy());
-            } else if (volume.state() != Volume.State.OPEN) {
+            } else if (volume.state() == Volume.State.READ_ONLY) {
                 closed.add(id);
             } else if (awaited.contains(VolumeKind.of(volume))) {
                 noteUsed(id);
             } else {
-                Volume readOnly = new Volume(
-                        id, volume.epoch(), volume.policy(), volume.scheme(), Volume.State.READ_ONLY, volume.members());
+                Volume readOnly = volume.with(Volume.State.READ_ONLY);
                 calls.tell(GroupId.SYSTEM, new VolumeCommand.UpdateVolume(readOnly, volume.epoch()));
                 closed.add(id);
             }

@@ -1,14 +1,21 @@
 package io.coffer.metaserver.background;
 
 import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.job.Step;
 import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.VolumeCommand.UpdateVolume;
+import io.coffer.common.placement.MemberSizes;
+import io.coffer.common.time.Ticker;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +23,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Creates the missing volumes of each kind that a policy needs, a few per step, as nodes and disks are added. In a single-node deployment it
  * also adds replicas to volumes once a disk appears that was missing at the start.
+ *
+ * <p>It closes volumes that have reached their size, so that members stay small enough to balance disks with. A closed volume that has shrunk to
+ * half that size is opened again before a new one is created. The number of volumes therefore follows the stored bytes, not the written ones.
  */
 final class VolumeKeeper implements Step {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeKeeper.class);
@@ -24,8 +34,18 @@ final class VolumeKeeper implements Step {
     private final Groups groups;
     private final Supplier<List<String>> policies;
     private final boolean isOneProcess;
+    private final DiskReporter.Statuses statuses;
+    private final ClosedVolumes closed;
 
-    VolumeKeeper(Calls calls, Groups groups, Supplier<List<String>> policies, boolean isOneProcess) {
+    VolumeKeeper(
+            Calls calls,
+            Groups groups,
+            DiskReporter.Statuses statuses,
+            Ticker ticker,
+            Supplier<List<String>> policies,
+            boolean isOneProcess) {
+        this.statuses = statuses;
+        this.closed = new ClosedVolumes(ticker);
         this.isOneProcess = isOneProcess;
         this.calls = calls;
         this.groups = groups;
@@ -53,9 +73,37 @@ final class VolumeKeeper implements Step {
             }
         }
         // Volumes that were widened count for their new kind, which only the next map shows.
-        if (progress == Progress.DONE && WantedVolumes.create(calls, map, configured, Limits.VOLUMES_PER_STEP)) {
-            progress = Progress.MORE;
+        return progress == Progress.MORE || renew(map, configured) ? Progress.MORE : Progress.DONE;
+    }
+
+    private boolean renew(ClusterMap map, List<ProtectionPolicy> configured)
+            throws MetadataUnavailableException, RefusedException, InterruptedException {
+        MemberSizes sizes = new MemberSizes(statuses.all(map));
+        closed.follow(map);
+        boolean changed = false;
+        for (VolumeKind kind : WantedVolumes.kinds(map, configured)) {
+            String policy = kind.toString();
+            List<Volume> full = new ArrayList<>();
+            List<Volume> spare = new ArrayList<>();
+            for (Volume volume : map.volumes().values()) {
+                OptionalLong bytes = volume.policy().equals(policy) ? sizes.of(volume) : OptionalLong.empty();
+                if (bytes.isEmpty()) {
+                    continue;
+                }
+                long limit = MemberSizes.closingBytes(map, volume);
+                if (volume.state() == Volume.State.OPEN
+                        && bytes.getAsLong() >= limit
+                        && full.size() < Limits.VOLUMES_PER_STEP) {
+                    full.add(volume);
+                } else if (bytes.getAsLong() < limit / 2
+                        && closed.isClosedFor(volume, Limits.REOPENED_AFTER)
+                        && volume.members().stream().allMatch(Member::isCurrent)) {
+                    spare.add(volume);
+                }
+            }
+            boolean closes = !full.isEmpty() && calls.hasReached(KnownVersions.DISK_FAULTS);
+            changed |= WantedVolumes.renew(calls, map, kind, closes ? full : List.of(), spare);
         }
-        return progress;
+        return changed;
     }
 }

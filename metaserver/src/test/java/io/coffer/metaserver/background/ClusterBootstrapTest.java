@@ -238,7 +238,14 @@ final class ClusterBootstrapTest {
         for (int version = 2; version <= KnownVersions.ERASURE_CODES; version++) {
             metadata.tell(new ClusterCommand.RaiseClusterVersion(version));
         }
-        new VolumeKeeper(cluster.calls(), cluster.groups, () -> List.of("ec-4+2"), true).run();
+        new VolumeKeeper(
+                        cluster.calls(),
+                        cluster.groups,
+                        _ -> List.of(),
+                        new ManualTime(0),
+                        () -> List.of("ec-4+2"),
+                        true)
+                .run();
         assertThat(metadata.map().volumes().values()).extracting(Volume::policy).containsOnly("replica-3", "ec-4+2");
     }
 

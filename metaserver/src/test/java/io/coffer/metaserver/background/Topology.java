@@ -11,6 +11,7 @@ import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.placement.MemberSizes;
 import io.coffer.common.placement.VolumePlan;
 import io.coffer.common.time.ManualTime;
 import java.util.ArrayList;
@@ -177,7 +178,7 @@ final class Topology {
         ClusterMap map = map();
         stalled.of(map);
         time.advance(Limits.STALLED_AFTER);
-        return Replacements.of(map, stalled.of(map), limit);
+        return Replacements.of(map, MemberSizes.UNKNOWN, stalled.of(map), limit);
     }
 
     /** As UpdateVolume does. */

@@ -145,6 +145,15 @@ final class VolumePlanTest {
     }
 
     @Test
+    void emptierDisksGetMoreOfTheNewVolumes() {
+        Topology topology = Topology.racks(8, 8, 1);
+        IntStream.rangeClosed(1, 4).forEach(node -> topology.free(10 * node, 300));
+        topology.fill(2, 100);
+        assertThat(memberships(topology).get(80))
+                .isGreaterThanOrEqualTo(2 * memberships(topology).get(10));
+    }
+
+    @Test
     void aStepIsBounded() {
         assertThat(Topology.racks(10, 5, 10).missing(3, 5)).hasSize(5);
     }

@@ -10,6 +10,7 @@ import io.coffer.common.chunk.ChunkPage;
 import io.coffer.common.chunk.Deletion;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.chunk.LocatedChunk;
+import io.coffer.common.chunk.MemberBytes;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.RepairReport;
@@ -112,6 +113,7 @@ public final class ChunkCodec {
                     .setSequence(status.sequence())
                     .setReason(status.reason())
                     .setObeyedRevision(status.obeyedRevision())
+                    .setMembers(MemberBytes.toMessage(status.members()))
                     .setRepair(status.repair().toMessage());
         }
         return m.build();
@@ -129,7 +131,8 @@ public final class ChunkCodec {
                         status.getSequence(),
                         status.getReason(),
                         status.getObeyedRevision(),
-                        RepairReport.fromMessage(status.getRepair())))
+                        RepairReport.fromMessage(status.getRepair()),
+                        MemberBytes.fromMessage(status.getMembers())))
                 .toList();
     }
 

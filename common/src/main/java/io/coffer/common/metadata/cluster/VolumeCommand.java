@@ -26,7 +26,7 @@ public sealed interface VolumeCommand<R extends Reply> extends SystemGroupComman
 
     /**
      * Replaces members or state if the volume still has {@code expectedEpoch}; STALE_EPOCH otherwise. A new member starts empty, with the
-     * one it replaces as its previous place.
+     * one it replaces as its previous place. A command that only opens or closes the volume leaves its epoch unchanged.
      */
     record UpdateVolume(Volume volume, long expectedEpoch) implements VolumeCommand<VolumeReply> {
         @Override

@@ -1,6 +1,7 @@
 package io.coffer.common.metadata.wire;
 
 import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.chunk.MemberBytes;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
@@ -72,6 +73,7 @@ public final class RpcCodec {
                     .setSequence(disk.sequence())
                     .setReason(disk.reason())
                     .setObeyedRevision(disk.obeyedRevision())
+                    .setMembers(MemberBytes.toMessage(disk.members()))
                     .setRepair(disk.repair().toMessage()));
         }
         return m.build();
@@ -92,7 +94,8 @@ public final class RpcCodec {
                                 disk.getSequence(),
                                 disk.getReason(),
                                 disk.getObeyedRevision(),
-                                RepairReport.fromMessage(disk.getRepair()))),
+                                RepairReport.fromMessage(disk.getRepair()),
+                                MemberBytes.fromMessage(disk.getMembers()))),
                 m.getMillis(),
                 known(m.getOldestVersion(), m.getNewestVersion()),
                 m.hasSelf() ? Optional.of(Node.fromMessage(m.getSelf())) : Optional.empty());

@@ -98,7 +98,9 @@ public final class VolumePlacement {
             }
         }
         return new Candidates(
-                new VolumeRotation(preferred), new VolumeRotation(spared), new VolumeRotation(withQuorum));
+                new VolumeRotation(map, preferred),
+                new VolumeRotation(map, spared),
+                new VolumeRotation(map, withQuorum));
     }
 
     /** It isn't while a member's node has a location in another site. */

@@ -30,6 +30,21 @@ class VolumePlacementTest {
     private Node node = new Node(NODE, "s/r/n", "");
 
     @Test
+    void aFullerDiskGetsFewerExtents() {
+        disk(0, Disk.State.HEALTHY);
+        disk(1, Disk.State.HEALTHY);
+        disks.set(1, disks.get(1).withReport(Disk.State.HEALTHY, 100, 40));
+        volume("p", Volume.State.OPEN, 0);
+        Volume fuller = volume("p", Volume.State.OPEN, 1);
+        volume("p", Volume.State.CLOSED, 0);
+        int taken = 0;
+        for (int turn = 0; turn < 160; turn++) {
+            taken += choose(turn, 0).orElseThrow().equals(fuller) ? 1 : 0;
+        }
+        assertThat(taken).isEqualTo(30);
+    }
+
+    @Test
     void everyDiskGetsItsTurn() {
         for (int disk = 0; disk < 3; disk++) {
             disk(disk, Disk.State.HEALTHY);

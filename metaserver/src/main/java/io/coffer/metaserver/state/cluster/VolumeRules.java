@@ -27,11 +27,12 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the commands for volumes and the states of their members. Invariants: a volume's members are distinct disks of the map; its epoch
- * rises with every change of members or state; a member is current only if it has missed no acknowledged write since its last comparison.
+ * rises with every change of members and when it becomes read-only; a member is current only if it has missed no acknowledged write since its last comparison.
  *
  * <p>The dataserver decides whether a comparison proves its member complete. These rules only refuse a result that has become outdated.
  */
@@ -73,6 +74,10 @@ public final class VolumeRules {
             throw new RefusedException(
                     Refusal.INVALID_ARGUMENT, "a volume keeps its policy and scheme, unless it gets more copies");
         }
+        if (isAsBefore && onlyOpensOrCloses(existing, wanted)) {
+            // A new epoch would fail the writes that are under way.
+            return put(tx, existing.with(wanted.state()));
+        }
         checkMembers(tx, wanted);
         List<Member> members = new ArrayList<>();
         for (int index = 0; index < wanted.members().size(); index++) {
@@ -97,6 +102,16 @@ public final class VolumeRules {
         return put(tx, with(wanted, wanted.id(), existing.epoch() + 1, members));
     }
 
+    private static boolean onlyOpensOrCloses(Volume existing, Volume wanted) {
+        return existing.state() != wanted.state()
+                && existing.state() != Volume.State.READ_ONLY
+                && wanted.state() != Volume.State.READ_ONLY
+                && IntStream.range(0, existing.members().size())
+                        .allMatch(index -> existing.members()
+                                .get(index)
+                                .isSameDisk(wanted.members().get(index)));
+    }
+
     static Reply delete(Transaction tx, VolumeCommand.DeleteVolume c) throws RefusedException {
         Volume volume = find(tx, c.volume());
         if (volume == null) {
@@ -105,8 +120,8 @@ public final class VolumeRules {
         if (volume.epoch() != c.expectedEpoch()) {
             throw new RefusedException(Refusal.STALE_EPOCH, Long.toString(volume.epoch()));
         }
-        if (volume.state() == Volume.State.OPEN) {
-            throw new RefusedException(Refusal.INVALID_ARGUMENT, "an open volume can't be deleted");
+        if (volume.state() != Volume.State.READ_ONLY) {
+            throw new RefusedException(Refusal.INVALID_ARGUMENT, "only a read-only volume can be deleted");
         }
         for (int index = 0; index < volume.members().size(); index++) {
             tx.delete(ClusterRows.MEMBER_MARKS, ClusterRows.memberMarks(volume.id(), index));

@@ -1,0 +1,109 @@
+package io.coffer.metaserver.background;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coffer.common.chunk.DiskStatus;
+import io.coffer.common.chunk.MemberBytes;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.job.Step;
+import io.coffer.common.time.ManualTime;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Closing volumes at their size, and opening them again. */
+final class VolumeKeeperTest {
+    private static final long DISK_BYTES = 128L << 30;
+    private static final long CLOSING_BYTES = 1L << 30;
+    private static final NodeId NODE = new NodeId(new UUID(1, 1));
+
+    private final ManualTime time = new ManualTime(1_800_000_000_000L);
+
+    @AutoClose
+    private final MemoryCluster cluster = new MemoryCluster(time, 1);
+
+    private final Map<VolumeId, MemberBytes> sizes = new HashMap<>();
+    private final VolumeKeeper keeper =
+            new VolumeKeeper(cluster.calls(), cluster.groups, this::statuses, time, () -> List.of("replica-3"), false);
+
+    @BeforeEach
+    void open() throws Exception {
+        for (int number = 1; number <= 3; number++) {
+            cluster.addDisk(NODE, Topology.disk(number));
+            report(number, Disk.State.HEALTHY);
+        }
+        settle();
+    }
+
+    private void report(int number, Disk.State state) {
+        Disk disk = cluster.metadata.map().disks().get(Topology.disk(number));
+        cluster.metadata.given().disk(disk.withReport(state, DISK_BYTES, DISK_BYTES / 2));
+    }
+
+    private List<DiskStatus> statuses(Node node) {
+        return cluster.metadata.map().disks().values().stream()
+                .map(disk -> new DiskStatus(disk.id(), "", disk.state(), DISK_BYTES, DISK_BYTES / 2, 0, 1, "")
+                        .withMembers(sizes))
+                .toList();
+    }
+
+    private void settle() throws Exception {
+        while (keeper.run() == Step.Progress.MORE) {}
+    }
+
+    private List<Volume> volumes(Volume.State state) {
+        return cluster.metadata.map().volumes().values().stream()
+                .filter(volume -> volume.state() == state)
+                .toList();
+    }
+
+    private void resize(Volume volume, long bytes) throws Exception {
+        sizes.put(volume.id(), new MemberBytes(bytes, bytes));
+        settle();
+    }
+
+    @Test
+    void aVolumeClosesAtItsSizeUnderTheSameEpochAndAnotherOneOpens() throws Exception {
+        List<Volume> open = volumes(Volume.State.OPEN);
+        resize(open.get(0), CLOSING_BYTES);
+        resize(open.get(1), CLOSING_BYTES - 1);
+        assertThat(volumes(Volume.State.CLOSED)).as("before the upgrade").isEmpty();
+
+        cluster.upgrade();
+        settle();
+        assertThat(volumes(Volume.State.CLOSED)).containsExactly(open.get(0).with(Volume.State.CLOSED));
+        assertThat(volumes(Volume.State.OPEN)).hasSameSizeAs(open);
+    }
+
+    @Test
+    void aVolumeStaysOpenWhileNoOtherCanBeCreated() throws Exception {
+        cluster.upgrade();
+        report(3, Disk.State.FAILED);
+        resize(volumes(Volume.State.OPEN).getFirst(), 10 * CLOSING_BYTES);
+        assertThat(volumes(Volume.State.CLOSED)).isEmpty();
+    }
+
+    @Test
+    void writingAndDeletingForALongTimeDoesNotGrowTheMap() throws Exception {
+        cluster.upgrade();
+        int open = volumes(Volume.State.OPEN).size();
+        UnusedVolumes unused = new UnusedVolumes(cluster.calls(), cluster.groups, () -> List.of("replica-3"), time);
+        for (int round = 0; round < 20; round++) {
+            Volume volume = volumes(Volume.State.OPEN).getFirst();
+            resize(volume, CLOSING_BYTES);
+            resize(volume, round % 2 * CLOSING_BYTES / 3);
+            while (unused.run() == Step.Progress.MORE) {}
+            time.advance(Limits.REOPENED_AFTER);
+        }
+        assertThat(volumes(Volume.State.OPEN)).hasSize(open);
+        assertThat(cluster.metadata.map().volumes()).hasSize(open + 1);
+    }
+}
