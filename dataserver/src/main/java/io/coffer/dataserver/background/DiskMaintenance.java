@@ -15,6 +15,9 @@ public final class DiskMaintenance {
 
     private static final long CHECK_SPACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A segment is closed after one to two such periods without a record. */
+    private static final long CLOSE_IDLE_NANOS = TimeUnit.MINUTES.toNanos(2);
+
     /** The cluster map changes about once a minute for each disk that is written to; each note of it is a sync. */
     private static final long STORE_OBEYED_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -39,6 +42,7 @@ public final class DiskMaintenance {
     private double scrubBytes;
     private long sinceCheck = CHECK_SPACE_NANOS;
     private long sinceObeyed = STORE_OBEYED_NANOS;
+    private long sinceClosing;
     private long sinceInspection;
     private long sinceSearch = SEARCH_DAMAGE_NANOS;
     private long sinceNotes = NOTE_MISSING_NANOS;
@@ -52,6 +56,7 @@ public final class DiskMaintenance {
                 job("noting missing chunks", this::noteMissing),
                 job("reporting damaged chunks", this::reportDamaged),
                 job("erasing", this::erase),
+                job("closing idle segments", this::closeIdle),
                 job("freeing", elapsed -> free()),
                 job("looking at the space", this::checkSpace),
                 job("noting the cluster map", this::storeObeyed),
@@ -104,6 +109,14 @@ public final class DiskMaintenance {
         }
     }
 
+    private void closeIdle(long elapsedNanos) {
+        sinceClosing += elapsedNanos;
+        if (sinceClosing >= CLOSE_IDLE_NANOS) {
+            sinceClosing = 0;
+            disk.reclaim().closeIdleSegments();
+        }
+    }
+
     private void free() throws ChunkException {
         disk.reclaim().trimFullSegments();
         disk.reclaim().freeSegments();
@@ -113,6 +126,7 @@ public final class DiskMaintenance {
         sinceCheck += elapsedNanos;
         if (sinceCheck >= CHECK_SPACE_NANOS) {
             sinceCheck = 0;
+            disk.compaction().closeWastefulSegments();
             disk.reclaim().checkSpace();
         }
     }

@@ -24,9 +24,13 @@ public final class ChunkCounters implements Measured {
 
     public final IntSupplier openWriters;
 
-    ChunkCounters(IntSupplier openWriters, LongSupplier syncs) {
+    ChunkCounters(IntSupplier openWriters, LongSupplier syncs, LongSupplier aheadBytes) {
         this.openWriters = openWriters;
         metrics.counter("coffer.disk.syncs", "Commits of the disk, each for a group of writes", syncs::getAsLong);
+        metrics.gauge(
+                "coffer.disk.preallocated.bytes",
+                "Space allocated for future chunks, which counts as free",
+                aheadBytes::getAsLong);
     }
 
     @Override

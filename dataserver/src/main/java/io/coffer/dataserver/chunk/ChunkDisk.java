@@ -85,7 +85,7 @@ public final class ChunkDisk implements AutoCloseable {
         Map<Long, SegmentEntry> known =
                 index.segments().stream().collect(Collectors.toMap(SegmentEntry::id, Function.identity()));
         Optional<IndexCounters> found = index.counters();
-        LocalDisk.Hooks hooks = new LocalDisk.Hooks(this::epochMarks, this::marksDurable, shared.threads);
+        var hooks = new LocalDisk.Hooks(this::epochMarks, this::marksDurable, uses::liveBytes, shared.threads);
         disk = LocalDisk.open(
                 directory,
                 shared.options,
@@ -99,7 +99,7 @@ public final class ChunkDisk implements AutoCloseable {
             epochs.putAll(outcome.epochs());
             indexWriter = new IndexWriter(
                     "index " + directory.path(), index, disk, uses, recent, outcome.nextDead(), shared.threads);
-            counters = new ChunkCounters(busy::count, disk::commitGroups);
+            counters = new ChunkCounters(busy::count, disk::commitGroups, disk::aheadBytes);
             damaged = new DamagedChunks(disk, indexWriter, hot, counters, this::address, shared.corruptions);
             missing = new MissingChunkNotes(id(), index.missing(), indexWriter, shared.corruptions, this::address);
             doubts = new DiskDoubts(disk, uses, indexWriter, damaged, outcome.doubtful());

@@ -40,7 +40,7 @@ public final class DiskCompaction {
 
     private static final double COMPACT_BELOW_WHEN_TIGHT = 0.8;
 
-    /** ... or less than this part of its size, however little the rest takes up: it holds a file and an entry. */
+    /** ... or less than this part of its length, however little the rest takes up: it holds a file and an entry. */
     private static final double SPARSE_BELOW = 1.0 / 8;
 
     private final ChunkDisk chunks;
@@ -161,15 +161,41 @@ public final class DiskCompaction {
 
     /** The live part of the segment: what compacting it costs; 1 if it isn't worth that. */
     private double liveness(Segment segment) {
+        double live = uses.of(segment.id(), segment.generation()).liveBytes();
+        boolean sparse = live < segment.size() * SPARSE_BELOW && canBeMerged(segment, live);
+        return live > 0 && (sparse || isWasteful(segment)) ? live / segment.size() : 1;
+    }
+
+    /**
+     * Whether a segment with few live bytes is mostly holes, or its member's open segment has grown to half its size. A segment that was closed
+     * early would otherwise be copied into another one as short, again and again.
+     */
+    private boolean canBeMerged(Segment segment, double live) {
+        Segment open = disk.openSegment(segment.volume(), segment.member());
+        return live < written(segment) * SPARSE_BELOW || open != null && 2 * written(open) >= live;
+    }
+
+    private static long written(Segment segment) {
+        return segment.covered() - SegmentHeader.RECORDS_START;
+    }
+
+    /** Whether dead records take up too much of a segment's blocks. */
+    private boolean isWasteful(Segment segment) {
+        long written = written(segment); // first, because a record is counted before it is covered
         SegmentUse use = uses.of(segment.id(), segment.generation());
-        double taken = segment.tail() - SegmentHeader.RECORDS_START - use.erasedBytes();
-        double live = use.liveBytes();
-        if (live == 0 || taken <= 0) {
-            return 1;
+        return use.liveBytes()
+                < (written - use.erasedBytes()) * (disk.isTight() ? COMPACT_BELOW_WHEN_TIGHT : COMPACT_BELOW);
+    }
+
+    /** Closes the open segments that are mostly dead, so that they are compacted or freed like full ones. */
+    public void closeWastefulSegments() {
+        for (Segment segment : disk.segments()) {
+            if (segment.phase() == Segment.Phase.OPEN
+                    && segment.kind() == SegmentHeader.Kind.DATA
+                    && isWasteful(segment)) {
+                disk.close(segment);
+            }
         }
-        boolean wasteful = live / taken < (disk.isTight() ? COMPACT_BELOW_WHEN_TIGHT : COMPACT_BELOW);
-        boolean sparse = live / segment.size() < SPARSE_BELOW;
-        return wasteful || sparse ? live / segment.size() : 1;
     }
 
     /** Goes through the segment's records; returns whether it came to the end. */

@@ -12,12 +12,10 @@ import io.coffer.dataserver.index.ChunkIndex;
 import io.coffer.dataserver.index.IndexException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -37,8 +35,6 @@ public final class DiskReclaim {
     /** The first dead record that couldn't be erased. It stays in the index, and the next start tries again. */
     private long firstLeft = Long.MAX_VALUE;
 
-    private final Set<Long> trimmed = new HashSet<>();
-
     DiskReclaim(
             ChunkReads reads,
             ChunkIndex index,
@@ -52,9 +48,6 @@ public final class DiskReclaim {
         this.uses = uses;
         this.indexWriter = indexWriter;
         this.counters = counters;
-        disk.segments().stream()
-                .filter(segment -> segment.phase() == Segment.Phase.FULL)
-                .forEach(segment -> trimmed.add(segment.id()));
     }
 
     /** Erases the records that died first; returns how many it looked at. */
@@ -137,7 +130,6 @@ public final class DiskReclaim {
         int freed = 0;
         for (Segment segment : indexWriter.forget(unneeded, erasedBefore)) {
             if (disk.free(segment)) {
-                trimmed.remove(segment.id());
                 freed++;
             }
         }
@@ -145,20 +137,23 @@ public final class DiskReclaim {
         return freed;
     }
 
-    /** Gives back what is allocated behind the last record of segments that became full; returns the bytes. */
-    public long trimFullSegments() throws ChunkException {
-        long bytes = 0;
+    /** Gives back the blocks behind the last record of segments that became full. */
+    public void trimFullSegments() throws ChunkException {
         for (Segment segment : disk.segments()) {
             if (disk.health().isAppendable()
                     && segment.phase() == Segment.Phase.FULL
                     && segment.kind() == SegmentHeader.Kind.DATA
+                    && segment.aheadBytes() > 0
                     && segment.isSettled()
-                    && !segment.isLost()
-                    && trimmed.add(segment.id())) {
-                bytes += disk.trim(segment);
+                    && !segment.isLost()) {
+                disk.trim(segment);
             }
         }
-        return bytes;
+    }
+
+    /** Closes the segments that have taken no record since the last call, such as those of closed volumes, so that a start need not scan them. */
+    public void closeIdleSegments() {
+        disk.closeIdleSegments();
     }
 
     /** Looks whether a full disk has room again, and keeps free segments ready. */

@@ -463,8 +463,10 @@ final class Recovery {
             }
             update.touch(segment.id());
         }
-        if (!readOnly) {
-            complete.stream().filter(this::isUnfinished).forEach(disk::reopen);
+        for (Segment segment : complete) {
+            if (!readOnly && isUnfinished(segment)) {
+                disk.reopen(segment);
+            }
         }
         for (Segment segment : disk.segments()) {
             if (segment.kind() == SegmentHeader.Kind.MARKS && segment.phase() == Segment.Phase.FULL) {

@@ -9,11 +9,14 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Tracks the live data in each segment of a disk. The index writer's thread changes it, and any thread may read it. */
 final class SegmentUses {
     private final Map<Long, SegmentUse> uses = new ConcurrentHashMap<>();
+    private final AtomicLong liveBytes = new AtomicLong();
 
     /** Returns the use of the segment's given generation, ignoring other generations. */
     SegmentUse of(long segment, long generation) {
@@ -43,15 +46,19 @@ final class SegmentUses {
     }
 
     void set(long segment, SegmentUse use) {
-        uses.put(segment, use);
+        count(use.liveBytes(), uses.put(segment, use));
     }
 
     void change(long segment, long generation, UnaryOperator<SegmentUse> change) {
-        uses.put(segment, change.apply(of(segment, generation)));
+        set(segment, change.apply(of(segment, generation)));
     }
 
     void forget(long segment) {
-        uses.remove(segment);
+        count(0, uses.remove(segment));
+    }
+
+    private void count(long bytes, @Nullable SegmentUse before) {
+        liveBytes.addAndGet(bytes - (before == null ? 0 : before.liveBytes()));
     }
 
     Collection<Map.Entry<Long, SegmentUse>> all() {
@@ -74,6 +81,6 @@ final class SegmentUses {
     }
 
     long liveBytes() {
-        return uses.values().stream().mapToLong(SegmentUse::liveBytes).sum();
+        return liveBytes.get();
     }
 }

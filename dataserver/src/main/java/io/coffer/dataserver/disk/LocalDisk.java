@@ -7,7 +7,6 @@ import io.coffer.common.io.NoSpaceException;
 import io.coffer.common.io.PendingCalls;
 import io.coffer.common.io.StorageFile;
 import io.coffer.common.io.WatchedFileSystem;
-import io.coffer.dataserver.format.DataserverLimits;
 import io.coffer.dataserver.format.DeadRecord;
 import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.dataserver.format.Mark;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +58,7 @@ public final class LocalDisk implements AutoCloseable {
         health = new DiskHealth(directory.path(), directory.hangWatch());
         FileSystem files =
                 new WatchedFileSystem(directory.files(), health.hangWatch().calls());
-        space = new DiskSpace(files, directory.path(), health, options);
+        space = new DiskSpace(files, directory.path(), health, options, hooks.liveBytes);
         if (directory.readOnly()) {
             health.readOnly("mounted read-only");
         }
@@ -67,7 +67,7 @@ public final class LocalDisk implements AutoCloseable {
                 new SegmentFiles(files, identity.disk(), directory.readOnly(), options.maxOpenFiles());
         table = new SegmentTable(
                 files, segmentFiles, identity.disk(), health, space, options.marksSegmentBytes(), random);
-        openSegments = new OpenSegments(table, health);
+        openSegments = new OpenSegments(table, health, space);
         MarksLog marksLog = new MarksLog(table, health, sequence, hooks.epochs, hooks.marksDurable);
         syncs = new SegmentSyncs("sync " + directory.path(), health, hooks.threads);
         committer = new Committer("commit " + directory.path(), health, sequence, marksLog, syncs, hooks.threads);
@@ -79,9 +79,14 @@ public final class LocalDisk implements AutoCloseable {
      *
      * @param epochs supplies the epochs of all volumes that the disk knows
      * @param marksDurable receives each region of marks after their outcomes were delivered, and must settle it
+     * @param liveBytes supplies the size of the live records, which bounds the space that is allocated ahead
      * @param threads creates the disk's threads
      */
-    public record Hooks(Supplier<List<Mark.Epoch>> epochs, Consumer<Region> marksDurable, Threads threads) {}
+    public record Hooks(
+            Supplier<List<Mark.Epoch>> epochs,
+            Consumer<Region> marksDurable,
+            LongSupplier liveBytes,
+            Threads threads) {}
 
     /**
      * Finds the segments.
@@ -149,15 +154,19 @@ public final class LocalDisk implements AutoCloseable {
     /**
      * Continues a segment that isn't full, or fills the pool with it if it is free; only before the start. Only a record proves that the header
      * is durable: after a failed sync it is still read from the page cache. So a segment without one is left to be formatted again.
+     *
+     * <p>It is unknown how much the last process has allocated behind the tail, so all of that is given back.
      */
-    public void reopen(Segment segment) {
+    public void reopen(Segment segment) throws ChunkException {
         if (segment.phase() == Segment.Phase.FREE) {
+            trim(segment);
             table.pool(segment);
         } else if (segment.phase() == Segment.Phase.FULL
                 && !segment.isLost()
                 && segment.kind() == SegmentHeader.Kind.DATA
                 && segment.tail() > SegmentHeader.RECORDS_START
                 && segment.tail() < segment.size()) {
+            trim(segment);
             segment.open(openSegments.adopt(segment));
         }
     }
@@ -289,17 +298,18 @@ public final class LocalDisk implements AutoCloseable {
         return space.isTight();
     }
 
-    /** Gives back what was allocated behind the last record of a full segment; returns the bytes. */
-    public long trim(Segment segment) throws ChunkException {
+    /** Gives back the blocks behind the last record of a segment, in which no room may be reserved meanwhile. */
+    public void trim(Segment segment) throws ChunkException {
+        segment.trimmed();
         try {
             segment.pin();
         } catch (IOException e) {
             LOG.warn("can't trim: {}", e.getMessage());
-            return 0;
+            return;
         }
         try {
-            long unused = segment.size() - segment.tail();
-            return unused >= minHoleBytes() && punch(segment.file(), segment.tail(), unused) ? unused : 0;
+            long end = segment.reserved();
+            punch(segment.file(), end, segment.size() - end);
         } catch (IOException e) {
             throw health.writeFailed(e);
         } finally {
@@ -321,14 +331,24 @@ public final class LocalDisk implements AutoCloseable {
         }
     }
 
-    /** Takes no more records into the segment, after those under way. */
+    /** Takes no more records into the segment, after those under way. A segment in which room is being reserved stays open. */
     public void close(Segment segment) {
-        segment.close();
+        openSegments.close(segment);
+    }
+
+    /** Closes the segments that have taken no record since the last call. */
+    public void closeIdleSegments() {
+        openSegments.closeIdle();
+    }
+
+    /** The segment that takes the next record of a volume member, if there is one. */
+    public @Nullable Segment openSegment(long volume, int member) {
+        return openSegments.of(volume, member);
     }
 
     /** See {@link SegmentTable#free}. */
     public boolean free(Segment segment) throws ChunkException {
-        return table.free(segment);
+        return table.free(segment, openSegments.spareBytes());
     }
 
     /** Keeps free segments ready. */
@@ -337,15 +357,20 @@ public final class LocalDisk implements AutoCloseable {
     }
 
     /**
-     * Looks at the space again: a full disk may have room now. When space is tight, open segments that hold more than their member's share of
-     * it are closed, so that {@link #trim} gives their rest to the other members. A disk whose directory was removed is given up.
+     * Looks at the space again: a full disk may have room now. Space that was allocated ahead is given back once it is twice its budget, which
+     * shrinks with the data and with the free space. A disk whose directory was removed is given up.
      */
     public void checkSpace() throws ChunkException {
         health.hangWatch().calls().run(PendingCalls.Kind.READ, this::giveUpIfRemoved);
-        space.check(table.freeCount() > 0);
-        if (space.isTight()) {
-            long share = DataserverLimits.SEGMENTS_PER_SHARE * space.segmentBytes(openSegments.count());
-            openSegments.closeIf(segment -> segment.size() - segment.tail() > share && canBeTrimmed(segment));
+        space.check();
+        if (health.isAppendable() && aheadBytes() > 2 * space.aheadBudget()) {
+            table.dropRecycled();
+            openSegments.visit(segment -> {
+                if (segment.aheadBytes() > 0) {
+                    trim(segment);
+                }
+            });
+            space.check();
         }
     }
 
@@ -356,31 +381,18 @@ public final class LocalDisk implements AutoCloseable {
         }
     }
 
-    private static boolean canBeTrimmed(Segment segment) {
-        try {
-            segment.pin();
-        } catch (IOException e) {
-            LOG.debug("{} stays open", segment, e);
-            return false;
-        }
-        try {
-            return segment.file().supportsPunchHole();
-        } finally {
-            segment.unpin();
-        }
-    }
-
     public long totalBytes() {
-        return space.last().totalBytes();
+        return space.totalBytes();
     }
 
-    /** The bytes that can still be written, without the reserve. A full disk has none: it refuses writes into its open segments too. */
+    /** The bytes that can still be written, without the reserve. A full disk has none. */
     public long freeBytes() {
-        if (health.isFull()) {
-            return 0;
-        }
-        long outside = Math.max(0, space.last().usableBytes() - space.reserveBytes());
-        return Math.min(totalBytes(), outside + table.freeBytes() + openSegments.unwrittenBytes());
+        return health.isFull() ? 0 : Math.min(totalBytes(), Math.max(0, space.roomBytes()) + aheadBytes());
+    }
+
+    /** The bytes that are allocated for future chunks. They count as free. */
+    public long aheadBytes() {
+        return openSegments.aheadBytes();
     }
 
     public long nextSequence() {

@@ -8,25 +8,23 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the segment that currently receives each volume member's records. Thread-safe. */
 final class OpenSegments {
     private final SegmentTable table;
     private final DiskHealth health;
-    private final int maxOpen;
+    private final DiskSpace space;
     private final Map<Stream, Slot> slots = new ConcurrentHashMap<>();
     private final AtomicLong clock = new AtomicLong();
 
-    OpenSegments(SegmentTable table, DiskHealth health) {
-        this(table, health, DataserverLimits.MAX_OPEN_SEGMENTS);
-    }
+    /** The clock at the last call of {@link #closeIdle}. */
+    private volatile long idleUpTo = -1;
 
-    OpenSegments(SegmentTable table, DiskHealth health, int maxOpen) {
+    OpenSegments(SegmentTable table, DiskHealth health, DiskSpace space) {
         this.table = table;
         this.health = health;
-        this.maxOpen = maxOpen;
+        this.space = space;
     }
 
     private record Stream(long volume, int member) {}
@@ -34,8 +32,8 @@ final class OpenSegments {
     private static final class Slot {
         private final ReentrantLock lock = new ReentrantLock();
 
-        /** Guarded by the lock. */
-        private @Nullable Segment segment;
+        /** Changed under the lock, which also guards the allocation and the trimming of the segment while it is open. */
+        private volatile @Nullable Segment segment;
 
         /** Taken out of the map; guarded by the lock. */
         private boolean removed;
@@ -56,7 +54,7 @@ final class OpenSegments {
         }
     }
 
-    /** Room in the member's open segment; null if another segment is needed, or if its file would have to be opened. */
+    /** Room in the member's open segment; null if blocks or another segment are needed, or if its file would have to be opened. */
     @Nullable
     Region tryReserve(long volume, int member, long recordBytes) {
         Slot slot = slots.get(new Stream(volume, member));
@@ -65,7 +63,10 @@ final class OpenSegments {
         }
         try {
             Segment current = slot.segment;
-            if (slot.removed || current == null || !current.tryPin(current.generation())) {
+            if (slot.removed
+                    || current == null
+                    || current.aheadBytes() < recordBytes
+                    || !current.tryPin(current.generation())) {
                 return null;
             }
             slot.lastUse = clock.incrementAndGet();
@@ -85,17 +86,19 @@ final class OpenSegments {
                 return null;
             }
             Segment current = slot.segment;
-            if (current == null) {
-                closeIdlest(slot);
-                current = table.take(stream.volume, stream.member, recordBytes, reclaiming, slots.size());
-                slot.segment = current;
-            }
-            Region region = current.reserveIfReadable(recordBytes);
+            Region region = current == null ? null : current.reserveIfReadable(recordBytes);
             if (region == null) {
-                Segment next = table.take(stream.volume, stream.member, recordBytes, reclaiming, slots.size());
-                current.close();
+                closeIdlest(slot);
+                Segment next = table.take(stream.volume, stream.member, recordBytes, reclaiming);
+                if (current != null) {
+                    current.close();
+                }
                 slot.segment = next;
                 region = reserve(next, recordBytes);
+            }
+            if (region != null
+                    && region.place().offset() + recordBytes > region.segment().allocated()) {
+                allocate(region, reclaiming);
             }
             return region;
         } finally {
@@ -111,9 +114,26 @@ final class OpenSegments {
         }
     }
 
+    /**
+     * Allocates a region, or gives it up. The segment also gets up to as much again as it has taken so far, so that its file stays contiguous and
+     * most records find their blocks allocated.
+     */
+    private void allocate(Region region, boolean reclaiming) throws ChunkException {
+        boolean allocated = false;
+        try {
+            long share = Math.min(region.segment().tail(), space.aheadBudget() / Math.max(1, slots.size()));
+            space.allocate(region, Math.clamp(spareBytes(), 0, share), reclaiming);
+            allocated = true;
+        } finally {
+            if (!allocated) {
+                region.abandon();
+            }
+        }
+    }
+
     /** Closes the segment that was written to least recently, if too many are open. */
     private void closeIdlest(Slot wanted) {
-        if (slots.size() <= maxOpen) {
+        if (slots.size() <= DataserverLimits.MAX_OPEN_SEGMENTS) {
             return;
         }
         slots.entrySet().stream()
@@ -137,20 +157,30 @@ final class OpenSegments {
         }
     }
 
-    /** The number of volume members being written. */
-    int count() {
-        return slots.size();
+    /** Closes the segments that have taken no record since the last call. */
+    void closeIdle() {
+        long before = idleUpTo;
+        idleUpTo = clock.get();
+        slots.forEach((stream, slot) -> {
+            if (slot.lastUse <= before) {
+                close(stream, slot);
+            }
+        });
     }
 
-    /** Closes the segments that the caller picks. Their members still count, and get another segment with their next record. */
-    void closeIf(Predicate<Segment> picked) {
+    /** An action on an open segment. */
+    interface Visitor {
+        void visit(Segment segment) throws ChunkException;
+    }
+
+    /** Visits the open segments in which no room is being reserved, and keeps writers from reserving any meanwhile. */
+    void visit(Visitor visitor) throws ChunkException {
         for (Slot slot : slots.values()) {
             if (slot.lock.tryLock()) {
                 try {
-                    Segment segment = slot.segment;
-                    if (segment != null && picked.test(segment)) {
-                        segment.close();
-                        slot.segment = null;
+                    Segment segment = open(slot);
+                    if (segment != null) {
+                        visitor.visit(segment);
                     }
                 } finally {
                     slot.lock.unlock();
@@ -159,21 +189,47 @@ final class OpenSegments {
         }
     }
 
+    /** The open segment of a volume member, if it has one. */
+    @Nullable
+    Segment of(long volume, int member) {
+        Slot slot = slots.get(new Stream(volume, member));
+        return slot == null ? null : open(slot);
+    }
+
+    private static @Nullable Segment open(Slot slot) {
+        Segment segment = slot.segment;
+        return segment != null && segment.phase() == Segment.Phase.OPEN ? segment : null;
+    }
+
+    /** Takes no more records into a segment. Its member gets another one with its next record. */
+    void close(Segment segment) {
+        Stream stream = new Stream(segment.volume(), segment.member());
+        Slot slot = slots.get(stream);
+        if (slot != null && slot.segment == segment) {
+            close(stream, slot);
+        }
+    }
+
     /** Continues with a segment that a start found open; there must be no other of its volume member yet. */
     boolean adopt(Segment segment) {
         Slot slot = new Slot();
         slot.segment = segment;
-        return slots.size() < maxOpen
+        return slots.size() < DataserverLimits.MAX_OPEN_SEGMENTS
                 && slots.putIfAbsent(new Stream(segment.volume(), segment.member()), slot) == null;
     }
 
-    /** Bytes that are allocated and not yet written. */
-    long unwrittenBytes() {
-        long bytes = 0;
+    /** The bytes that open and free data segments have allocated for future records. */
+    long aheadBytes() {
+        long bytes = table.aheadBytes();
         for (Slot slot : slots.values()) {
-            Segment segment = slot.segment; // a figure for people: an old one is good enough
-            bytes += segment == null ? 0 : segment.size() - segment.tail();
+            Segment segment = open(slot);
+            bytes += segment == null ? 0 : segment.aheadBytes();
         }
         return bytes;
+    }
+
+    /** The bytes that may still be allocated ahead; negative if the budget has shrunk. */
+    long spareBytes() {
+        return space.aheadBudget() - aheadBytes();
     }
 }

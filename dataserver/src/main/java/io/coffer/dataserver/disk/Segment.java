@@ -1,6 +1,7 @@
 package io.coffer.dataserver.disk;
 
 import io.coffer.common.io.StorageFile;
+import io.coffer.dataserver.format.RecordLayout;
 import io.coffer.dataserver.format.RecordPlace;
 import io.coffer.dataserver.format.SegmentEntry;
 import io.coffer.dataserver.format.SegmentHeader;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * {@link #EXCLUSIVE} means that a thread found no pins and is closing or formatting the file while holding {@code fileLock}.
  *
  * <p>Space is allocated at the tail in {@link Region regions}. A region is unsettled until its outcome is in the index, which covers
- * the segment up to the first unsettled region.
+ * the segment up to the first unsettled region. The file of a data segment is sparse, and gets its blocks from {@link DiskSpace}.
  */
 public final class Segment {
     private static final Logger LOG = LoggerFactory.getLogger(Segment.class);
@@ -68,6 +69,9 @@ public final class Segment {
 
     private volatile long volume;
     private volatile int member;
+
+    /** The file is known to have blocks from the tail up to this offset. */
+    private volatile long allocated;
 
     /** Guards the fields that follow. */
     private final Object tailLock = new Object();
@@ -284,6 +288,7 @@ public final class Segment {
             try (StorageFile own = files.openToFormat(id)) {
                 if (allocate) {
                     own.allocate(0, size);
+                    allocated = size;
                 }
                 writeHeader(own, next);
                 become(next);
@@ -402,6 +407,32 @@ public final class Segment {
             LOG.warn("no more records go into {}: {}", this, e.getMessage());
             return null;
         }
+    }
+
+    /**
+     * Allocates whole pages, but never the last one, which would give a cut-off file its full length again. Only while pinned.
+     *
+     * @return the bytes that were allocated
+     */
+    long allocate(long from, long bytes) throws IOException {
+        long end = Math.min(from + bytes - bytes % RecordLayout.ALIGNMENT, size - RecordLayout.ALIGNMENT);
+        file().allocate(from, end - from);
+        allocated = end;
+        return end - from;
+    }
+
+    long allocated() {
+        return allocated;
+    }
+
+    /** Notes that the blocks behind the tail were given back. */
+    void trimmed() {
+        allocated = 0;
+    }
+
+    /** The bytes that are allocated for future records. */
+    public long aheadBytes() {
+        return Math.max(0, allocated - tail());
     }
 
     /** The index knows what became of the region. */

@@ -39,7 +39,7 @@ final class SegmentTable {
     private final Map<Long, Segment> segments = new ConcurrentHashMap<>();
     private final AtomicLong nextId = new AtomicLong(1);
 
-    /** Fully allocated segments without an owner. Each queue is guarded by itself. */
+    /** Segments without an owner. Those for data are either sparse, or recycled with all their blocks. Each queue is guarded by itself. */
     private final ArrayDeque<Segment> freeData = new ArrayDeque<>();
 
     private final ArrayDeque<Segment> freeMarks = new ArrayDeque<>();
@@ -165,43 +165,54 @@ final class SegmentTable {
         return nextId.get();
     }
 
-    int freeCount() {
+    private int freeCount() {
         synchronized (freeData) {
             return freeData.size();
         }
     }
 
-    long freeBytes() {
+    /** The bytes that the free data segments have allocated. */
+    long aheadBytes() {
         synchronized (freeData) {
-            return freeData.stream().mapToLong(Segment::size).sum();
+            return freeData.stream().mapToLong(Segment::aheadBytes).sum();
+        }
+    }
+
+    /** Deletes the free data segments that hold blocks. */
+    void dropRecycled() throws ChunkException {
+        for (int left = freeCount(); left > 0; left--) {
+            Segment free = poll(freeData);
+            try {
+                if (free != null && (free.aheadBytes() == 0 || !delete(free))) {
+                    pool(free);
+                }
+            } catch (IOException e) {
+                throw health.allocationFailed(e);
+            }
+        }
+    }
+
+    private static @Nullable Segment poll(ArrayDeque<Segment> pool) {
+        synchronized (pool) {
+            return pool.poll();
         }
     }
 
     /**
      * A segment to write the chunks of a volume member into, from the pool or a new one.
      *
-     * @param reclaiming whether it is to make room elsewhere, for which a part of the reserve may be used
-     * @param openSegments the number of volume members being written, this one included
+     * @param reclaiming whether it is to make room elsewhere, which a full disk allows too
      */
-    Segment take(long volume, int member, long recordBytes, boolean reclaiming, int openSegments)
-            throws ChunkException {
+    Segment take(long volume, int member, long recordBytes, boolean reclaiming) throws ChunkException {
         if (reclaiming) {
             health.requireAppendable();
         } else {
             health.requireWritable();
         }
         long bytes = DiskOptions.segmentBytesFor(space.segmentBytes(), recordBytes);
-        long shrunk = DiskOptions.segmentBytesFor(space.segmentBytes(openSegments), recordBytes);
         try {
-            if (shrunk < bytes && space.hasRoom(shrunk)) {
-                return create(SegmentHeader.Kind.DATA, volume, member, shrunk, Segment.Phase.OPEN);
-            }
             Segment free = bytes == space.segmentBytes() ? reuse(freeData, volume, member) : null;
-            if (free != null) {
-                return free;
-            }
-            space.requireRoom(shrunk, reclaiming);
-            return create(SegmentHeader.Kind.DATA, volume, member, shrunk, Segment.Phase.OPEN);
+            return free == null ? create(SegmentHeader.Kind.DATA, volume, member, bytes, Segment.Phase.OPEN) : free;
         } catch (IOException e) {
             throw e instanceof ChunkException known ? known : health.allocationFailed(e);
         }
@@ -224,10 +235,7 @@ final class SegmentTable {
      * looks at it for a moment.
      */
     private @Nullable Segment reuse(ArrayDeque<Segment> pool, long volume, int member) throws IOException {
-        Segment free;
-        synchronized (pool) {
-            free = pool.poll();
-        }
+        Segment free = poll(pool);
         if (free == null) {
             return null;
         }
@@ -269,7 +277,8 @@ final class SegmentTable {
         boolean done = false;
         try {
             try (StorageFile file = files.open(unfinished, OpenMode.CREATE_NEW)) {
-                file.allocate(0, bytes);
+                file.allocate(0, kind == SegmentHeader.Kind.DATA ? SegmentHeader.RECORDS_START : bytes);
+                file.truncate(bytes);
                 Segment.writeHeader(file, header);
             }
             files.rename(unfinished, path);
@@ -299,7 +308,7 @@ final class SegmentTable {
     void prepare() throws ChunkException {
         try {
             prepareMarks();
-            if (freeCount() == 0 && health.isAppendable() && space.hasRoom(space.segmentBytes())) {
+            if (freeCount() == 0 && health.isAppendable() && space.roomBytes() > 0) {
                 pool(create(SegmentHeader.Kind.DATA, 0, 0, space.segmentBytes(), Segment.Phase.FREE));
             }
         } catch (NoSpaceException e) {
@@ -322,9 +331,10 @@ final class SegmentTable {
     /**
      * Frees a full segment that has no live data and that no durable part of the index names.
      *
+     * @param spareBytes a data segment of up to this size may keep its blocks for its next use
      * @return whether it is free now; otherwise it is still in use
      */
-    boolean free(Segment segment) throws ChunkException {
+    boolean free(Segment segment, long spareBytes) throws ChunkException {
         boolean data = segment.kind() == SegmentHeader.Kind.DATA;
         ArrayDeque<Segment> pool = pool(segment.kind());
         boolean keep;
@@ -337,7 +347,7 @@ final class SegmentTable {
                     && segment.phase() != Segment.Phase.DAMAGED
                     && !segment.isLost()
                     && segment.size() == usual
-                    && (!data || space.hasRoom(segment.size()));
+                    && (!data || segment.size() <= spareBytes);
             return pooling ? formatForPool(segment) : delete(segment);
         } catch (IOException e) {
             throw e instanceof ChunkException known ? known : health.allocationFailed(e);

@@ -2,13 +2,13 @@ package io.coffer.dataserver.format;
 
 /** The bounds of the dataserver. */
 public final class DataserverLimits {
-    /** A segment of a large disk; the unit in which space is preallocated and recycled. */
+    /** A segment of a large disk; its file has this length from the start, and gets blocks as it fills. */
     public static final long DEFAULT_SEGMENT_BYTES = 256L << 20;
 
     /** Segments of small disks are a {@value #SEGMENTS_PER_DISK}th of it, but not smaller than this. */
     public static final long MIN_AUTOMATIC_SEGMENT_BYTES = 8L << 20;
 
-    /** How many segments a disk should have at least, so that one volume's open segment doesn't hold much of it. */
+    /** How many segments a disk should have at least, so that compacting one needs little of it. */
     public static final long SEGMENTS_PER_DISK = 128;
 
     /** The smallest segment that can be configured: room for a few records. */
@@ -17,8 +17,8 @@ public final class DataserverLimits {
     /** The largest: offsets would allow more, recycling wouldn't. */
     public static final long MAX_SEGMENT_BYTES = 4L << 30;
 
-    /** A marks segment: a thousand groups of deletes. */
-    public static final long DEFAULT_MARKS_SEGMENT_BYTES = 4L << 20;
+    /** A marks segment: 256 groups of deletes. It is fully allocated, so that a full disk can delete. */
+    public static final long DEFAULT_MARKS_SEGMENT_BYTES = 1L << 20;
 
     /** Free segments kept for reuse; more are deleted, so that their space shows as free. */
     public static final int MAX_FREE_SEGMENTS = 4;
@@ -32,14 +32,20 @@ public final class DataserverLimits {
      */
     public static final int MAX_OPEN_SEGMENTS = 256;
 
-    /** Up to this many members being written, a disk gives each of them segments of the usual size. */
-    public static final int FEW_OPEN_SEGMENTS = 8;
+    /** Space is allocated ahead for at most the disk's size divided by this, and given back when twice as much is. */
+    public static final int AHEAD_DISK_FRACTION = 200;
 
-    /** With more of them, a new segment is at most its member's share of the free space divided by this ... */
-    public static final int SEGMENTS_PER_SHARE = 4;
+    /** The same for the disk's live records. */
+    public static final int AHEAD_DATA_FRACTION = 2;
 
-    /** ... but not smaller than this. */
-    public static final long MIN_SHARED_SEGMENT_BYTES = 1L << 20;
+    /** The same for the disk's free space. */
+    public static final int AHEAD_FREE_FRACTION = 4;
+
+    /** A full disk takes writes again when this much is free beside its reserve. */
+    public static final long MIN_ROOM_BYTES = 1L << 20;
+
+    /** A disk that lacks room for a long record counts as full for so many checks of its space, so that the cluster learns of it. */
+    public static final int CHECKS_AFTER_REFUSAL = 5;
 
     /** Segment files of one disk kept open for reading. */
     public static final int MAX_OPEN_FILES = 512;

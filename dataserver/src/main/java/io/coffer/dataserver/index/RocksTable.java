@@ -33,6 +33,9 @@ final class RocksTable implements IndexTable {
     private static final long LOG_BYTES = 1L << 20;
     private static final long BYTES_PER_SYNC = 1L << 20;
 
+    /** RocksDB would allocate 4 MiB for a manifest of a few lines. */
+    private static final long MANIFEST_STEP_BYTES = 64L << 10;
+
     private final BloomFilter filter = new BloomFilter(FILTER_BITS_PER_KEY);
     private final SstFileManager space;
     private final Options options;
@@ -56,6 +59,7 @@ final class RocksTable implements IndexTable {
                 .setMaxBackgroundJobs(BACKGROUND_JOBS)
                 .setMaxOpenFiles(MAX_OPEN_FILES)
                 .setCompressionType(CompressionType.NO_COMPRESSION)
+                .setManifestPreallocationSize(MANIFEST_STEP_BYTES)
                 .setBytesPerSync(BYTES_PER_SYNC)
                 .setAvoidFlushDuringShutdown(true)
                 .setSstFileManager(space)

@@ -211,6 +211,35 @@ final class ChunkStoreCrashTest {
         assertThat(points).isGreaterThan(200);
     }
 
+    /** Open segments are trimmed, written again, closed and merged, and a freed one is recycled with its blocks. */
+    private static final class Trimmed extends Life {
+        @Override
+        void live(OpenStore store) throws Exception {
+            for (long number = 0; number < 16; number++) {
+                put(store, number);
+                store.settle();
+            }
+            for (long number = 0; number < 16; number++) {
+                if (number != 13) {
+                    delete(store, number);
+                }
+                if (number % 4 == 3) {
+                    store.tidy();
+                    put(store, 101 + 15 * number);
+                    store.disk.reclaim().closeIdleSegments();
+                }
+            }
+            store.disk.reclaim().closeIdleSegments();
+            put(store, 1001);
+            store.tidy();
+        }
+    }
+
+    @Test
+    void trimmedAndRecycledSegmentsLoseNothingInACutAtEveryOperation() {
+        CrashPoints.atOperations(STEP, SEED, 1, Trimmed::new);
+    }
+
     /** The same with an index that is flushed at other moments, and orderly ends between. */
     private static final class Restarted extends Life {
         @Override

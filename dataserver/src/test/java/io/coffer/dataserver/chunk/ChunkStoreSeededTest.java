@@ -89,7 +89,12 @@ final class ChunkStoreSeededTest {
                     case 12 -> store.disk.reclaim().eraseDead();
                     case 13 -> store.disk.reclaim().freeSegments();
                     case 14 -> store.disk.compaction().step(random.nextInt(1_000_000));
-                    case 15 -> store.disk.reclaim().trimFullSegments();
+                    case 15 -> {
+                        store.disk.compaction().closeWastefulSegments();
+                        store.disk.reclaim().closeIdleSegments();
+                        store.disk.reclaim().trimFullSegments();
+                        store.disk.reclaim().checkSpace();
+                    }
                     case 16 -> store.disk.scrub().step(random.nextInt(1_000_000));
                     case 17 -> {
                         boolean orderly = onlyOrderly || random.nextInt(3) == 0;

@@ -224,6 +224,7 @@ public final class OpenStore implements AutoCloseable {
         boolean busy = true;
         while (busy) {
             busy = disk.reclaim().eraseDead() > 0;
+            disk.compaction().closeWastefulSegments();
             disk.reclaim().trimFullSegments();
             busy |= disk.reclaim().freeSegments() > 0;
             busy |= disk.compaction().step(1L << 30) > 0;

@@ -56,24 +56,22 @@ final class LocalDiskTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"256, 26, 0.82", "1024, 60, 0.9"})
+    @CsvSource({"256, 26, 0.99", "1024, 60, 0.99"})
     void aSmallDiskWithManyMembersIsFullOfRecordsAndNotOfEmptySegments(long diskMiB, int members, double part)
             throws Exception {
         try (LocalDisk disk = started(new CrashableFileSystem(4096, diskMiB << 20), DiskOptions.DEFAULT)) {
             long promised = disk.freeBytes();
             assertThat((double) fill(disk, members) / promised).isGreaterThan(part);
-            assertThat(disk.freeBytes())
-                    .as("the rests of open segments take no writes")
-                    .isZero();
+            assertThat(disk.freeBytes()).as("free bytes of a full disk").isZero();
         }
     }
 
     @Test
-    void idleMembersGiveUpTheirSegmentsWhenSpaceIsTight() throws Exception {
+    void idleMembersGiveUpTheirBlocksWhenSpaceIsTight() throws Exception {
         try (LocalDisk disk = started(new CrashableFileSystem(4096, 4L << 30), DiskOptions.DEFAULT)) {
             long promised = disk.freeBytes();
             for (int idle = 100; idle < 150; idle++) {
-                disk.reserve(idle, 0, 4096, false).abandon();
+                disk.reserve(idle, 0, 4 << 20, false).abandon();
             }
             long stored = fill(disk, 10);
             disk.checkSpace();
@@ -84,7 +82,7 @@ final class LocalDiskTest {
             }
             disk.checkSpace();
             stored += fill(disk, 10);
-            assertThat((double) stored / promised).isGreaterThan(0.95);
+            assertThat((double) stored / promised).isGreaterThan(0.99);
         }
     }
 
@@ -127,7 +125,7 @@ final class LocalDiskTest {
     private static LocalDisk started(CrashableFileSystem files, DiskOptions options) throws Exception {
         Random random = new Random(1);
         DiskDirectory directory = DiskDirectory.open(files, "/disk", OWNER, 1000, random);
-        LocalDisk.Hooks hooks = new LocalDisk.Hooks(List::of, region -> {}, Threads.PLATFORM);
+        LocalDisk.Hooks hooks = new LocalDisk.Hooks(List::of, region -> {}, () -> Long.MAX_VALUE, Threads.PLATFORM);
         LocalDisk disk = LocalDisk.open(directory, options, random, hooks, Map.of(), 1);
         disk.start();
         return disk;

@@ -149,7 +149,9 @@ final class CheckedDisk {
 
     private void requireExcuse(String what, Chunk chunk, Throwable failure) {
         boolean busy = failure instanceof ChunkException known && known.error() == ChunkError.OVERLOADED;
-        if (!busy && !dying && disk.faults() == 0) {
+        boolean full =
+                failure instanceof ChunkException known && known.error() == ChunkError.DISK_FULL && disk.wasFilled();
+        if (!busy && !full && !dying && disk.faults() == 0) {
             fail("a sound disk didn't %s %s".formatted(what, chunk), failure);
         }
     }

@@ -33,6 +33,11 @@ final class SimulatedDisk {
     /** Where the records of a segment begin; what is before is its header. */
     private static final long RECORDS_START = 8192;
 
+    private static final String OTHER_FILE = "other";
+
+    /** What another program leaves free at least. */
+    private static final long SPARED_BYTES = 16L << 10;
+
     private static final long LONGEST_CALL_NANOS = 2_000_000;
     private static final int MAX_REMEMBERED_WRITES = 64;
     private static final int MAX_SCANS = 1000;
@@ -48,6 +53,7 @@ final class SimulatedDisk {
     private int damages;
     private long faults;
     private boolean writesFailed;
+    private boolean filled;
 
     /** Can't be read until it is written again, or its file is deleted. */
     private static final class BadPlace {
@@ -199,6 +205,33 @@ final class SimulatedDisk {
         Operation which = random.nextBoolean() ? Operation.SYNC : Operation.WRITE;
         writesFailed = true;
         fail(attempt -> attempt.is(which) && attempt.path().startsWith("segments/"), 1);
+    }
+
+    /** Another program takes all free space but at most a few chunks' worth. Writes may be refused from now on. */
+    void fill() throws IOException {
+        filled = true;
+        try (StorageFile other = platter.open(OTHER_FILE, OpenMode.CREATE)) {
+            long left = SPARED_BYTES + random.nextInt(64) * SECTOR_BYTES;
+            other.allocate(other.size(), Math.max(0, platter.space().usableBytes() - left));
+        }
+    }
+
+    /** The other program gives its space back. */
+    void empty() throws IOException {
+        if (platter.exists(OTHER_FILE)) {
+            platter.delete(OTHER_FILE);
+            platter.syncDirectory("");
+        }
+    }
+
+    /** Whether another program has ever filled it. */
+    boolean wasFilled() {
+        return filled;
+    }
+
+    /** The blocks of all files. */
+    long usedBytes() throws IOException {
+        return CAPACITY_BYTES - platter.space().usableBytes();
     }
 
     /** A sector goes bad that was written lately. */

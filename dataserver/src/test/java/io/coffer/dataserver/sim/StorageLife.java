@@ -11,6 +11,8 @@ import io.coffer.dataserver.DataServer;
 import io.coffer.dataserver.DataServerOptions;
 import io.coffer.dataserver.background.MaintenanceRates;
 import io.coffer.dataserver.disk.DiskOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +28,9 @@ public final class StorageLife implements Simulation.Scenario {
 
     /** The upkeep looks at a disk ten times a second; clients mustn't be done before. */
     private static final long MAX_THOUGHT_NANOS = 200_000_000;
+
+    /** Marks, the index and the headers of segments. */
+    private static final long OVERHEAD_BYTES = 384 << 10;
 
     /** Nothing takes longer, however slow the disks are. */
     private static final Duration PATIENCE = Duration.ofMinutes(10);
@@ -49,11 +54,15 @@ public final class StorageLife implements Simulation.Scenario {
             disks.add(new CheckedDisk(new SimulatedDisk(simulation), index));
         }
         int processes = 1 + random.nextInt(MAX_PROCESSES);
-        for (int process = 0; process < processes; process++) {
-            open();
-            live();
+        try {
+            for (int process = 0; process < processes; process++) {
+                open();
+                live();
+            }
+            end();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        end();
     }
 
     /** Small figures, so that what is rare happens often. */
@@ -103,7 +112,7 @@ public final class StorageLife implements Simulation.Scenario {
     }
 
     /** What one process sees. */
-    private void live() throws InterruptedException {
+    private void live() throws InterruptedException, IOException {
         List<Thread> clients = new ArrayList<>();
         for (int client = 0; client < CLIENTS; client++) {
             clients.add(start("client " + client, this::work));
@@ -136,12 +145,17 @@ public final class StorageLife implements Simulation.Scenario {
         disks.forEach(CheckedDisk::dying);
     }
 
-    private void misbehave(SimulatedDisk disk) {
-        switch (random.nextInt(8)) {
+    private void misbehave(SimulatedDisk disk) throws InterruptedException, IOException {
+        switch (random.nextInt(10)) {
             case 0, 1 -> disk.failReads(0, 1 + random.nextInt(3));
             case 2, 3, 4 -> disk.damage();
             case 5 -> disk.hang(Duration.ofMillis(random.nextInt(40_000)));
             case 6 -> disk.slow(random.nextBoolean());
+            case 7, 8 -> {
+                disk.fill();
+                simulation.sleep(Duration.ofMillis(random.nextInt(3000)));
+                disk.empty();
+            }
             default -> disk.failWrite();
         }
     }
@@ -167,14 +181,27 @@ public final class StorageLife implements Simulation.Scenario {
     }
 
     /** All is well again: everything acknowledged is there, also after one more start. */
-    private void end() throws InterruptedException {
+    private void end() throws InterruptedException, IOException {
         disks.forEach(disk -> disk.disk().heal());
         for (int again = 0; again < 2; again++) {
             start(0);
             join(List.of(start("reader", this::readAll)));
             simulation.sleep(Duration.ofSeconds(5));
+            checkSpace();
             join(List.of(start("reader", this::readAll)));
             join(List.of(start("closing", server::close)));
+        }
+    }
+
+    /** Dead records and blocks allocated ahead each take no more space than the live records, unless damage keeps a segment from being emptied. */
+    private void checkSpace() throws IOException {
+        for (DiskStatus status : server.disks()) {
+            SimulatedDisk disk = disks.get(Integer.parseInt(status.path())).disk();
+            if (disk.damages() == 0) {
+                assertThat(disk.usedBytes())
+                        .as("used bytes beside %d live ones", status.liveBytes())
+                        .isLessThan(3 * status.liveBytes() + OVERHEAD_BYTES);
+            }
         }
     }
 

@@ -47,6 +47,9 @@ public final class GroupStore implements AutoCloseable {
     private static final int KEPT_INFO_LOGS = 2;
     private static final long INFO_LOG_BYTES = 4 << 20;
 
+    /** RocksDB would allocate 4 MiB for the manifest of each group. */
+    private static final long MANIFEST_STEP_BYTES = 64L << 10;
+
     /** New files go to the disk in steps of this size. Written all at once by their sync, they would hold up the sync of the Raft log. */
     private static final long WRITE_STEP_BYTES = 256 << 10;
 
@@ -138,6 +141,7 @@ public final class GroupStore implements AutoCloseable {
                 .setAvoidFlushDuringShutdown(true)
                 .setWriteBufferManager(resources.writeBuffers().manager())
                 .setMaxBackgroundJobs(BACKGROUND_JOBS)
+                .setManifestPreallocationSize(MANIFEST_STEP_BYTES)
                 .setBytesPerSync(WRITE_STEP_BYTES)
                 .setWritableFileMaxBufferSize(WRITE_STEP_BYTES)
                 .setMaxOpenFiles(MAX_OPEN_FILES)
