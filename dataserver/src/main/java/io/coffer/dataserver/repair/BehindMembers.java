@@ -8,28 +8,30 @@ import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.time.Ticker;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Schedules this node's members that are behind. Members of the volumes with the least redundancy come first, and disks without a running
  * comparison are preferred. Each member is taken by one worker at a time.
  *
  * <p>On a node with several disks, a disk gets a further worker only if at least as many workers stay free as it then occupies. Otherwise one
- * hung disk could block all workers. Thread-safe.
+ * hung disk could block all workers.
+ *
+ * <p>Moves that restore no protection come last and leave one worker free, because they can take long. Thread-safe.
  */
 final class BehindMembers {
     private final NodeId node;
     private final Ticker ticker;
     private final int atATime;
 
-    /** The disk of each member that a worker has taken. Guarded by this, as are the other maps. */
-    private final Map<Slot, DiskId> taken = new HashMap<>();
+    /** The members that workers have taken. Guarded by this, as are the other maps. */
+    private final Map<Slot, Candidate> taken = new HashMap<>();
 
     /** The earliest time at which a released member may be taken again. */
     private final Map<Slot, Long> retryNanos = new HashMap<>();
@@ -42,7 +44,7 @@ final class BehindMembers {
     /** Identifies a member by its volume and index. */
     record Slot(VolumeId volume, int index) {}
 
-    private record Candidate(Slot slot, DiskId disk, int spare, boolean fromTheStart) {}
+    private record Candidate(Slot slot, DiskId disk, boolean move, int spare, boolean fromTheStart) {}
 
     /** @param atATime the number of workers */
     BehindMembers(NodeId node, Ticker ticker, int atATime) {
@@ -63,28 +65,49 @@ final class BehindMembers {
     }
 
     synchronized Optional<Slot> take(ClusterMap map) {
-        long now = ticker.nanos();
-        retryNanos.values().removeIf(until -> until - now <= 0);
         boolean severalDisks = map.disks().values().stream()
                         .filter(disk -> disk.node().equals(node))
                         .count()
                 > 1;
-        Optional<Candidate> next = map.volumes().values().stream()
-                .flatMap(volume -> candidates(map, volume).stream())
-                .filter(candidate -> !retryNanos.containsKey(candidate.slot()) && !taken.containsKey(candidate.slot()))
-                .filter(candidate -> !severalDisks || leavesEnough(candidate.disk()))
-                .min(Comparator.comparingInt(Candidate::spare)
+        boolean mayMove = taken.values().stream().filter(Candidate::move).count() < atATime - 1;
+        Optional<Candidate> next = due(map).filter(candidate -> mayMove || !candidate.move())
+                .filter(candidate -> !severalDisks || leavesEnough(candidate))
+                .min(Comparator.comparing(Candidate::move)
+                        .thenComparingInt(Candidate::spare)
                         .thenComparing(Candidate::fromTheStart)
-                        .thenComparing(candidate -> taken.containsValue(candidate.disk()))
+                        .thenComparing(
+                                candidate -> takenOn(candidate.disk()).findAny().isPresent())
                         .thenComparing(candidate -> candidate.slot().volume())
                         .thenComparingInt(candidate -> candidate.slot().index()));
-        next.ifPresent(candidate -> taken.put(candidate.slot(), candidate.disk()));
+        next.ifPresent(candidate -> taken.put(candidate.slot(), candidate));
         return next.map(Candidate::slot);
     }
 
-    private boolean leavesEnough(DiskId disk) {
-        int mine = Collections.frequency(taken.values(), disk);
-        return mine == 0 || mine + 1 <= atATime - taken.size() - 1;
+    /**
+     * Whether a move should give its worker to a repair. Repairs whose last attempt has failed do not count, because they may come back every
+     * few seconds for days.
+     */
+    synchronized boolean isWorkerWanted(ClusterMap map) {
+        return taken.size() == atATime
+                && due(map).anyMatch(candidate -> !candidate.move() && !obstacles.containsKey(candidate.slot()));
+    }
+
+    private Stream<Candidate> due(ClusterMap map) {
+        long now = ticker.nanos();
+        retryNanos.values().removeIf(until -> until - now <= 0);
+        return map.volumes().values().stream()
+                .flatMap(volume -> candidates(map, volume).stream())
+                .filter(candidate -> !retryNanos.containsKey(candidate.slot()) && !taken.containsKey(candidate.slot()));
+    }
+
+    /** Moves never keep a disk from its first repair. */
+    private boolean leavesEnough(Candidate candidate) {
+        return takenOn(candidate.disk()).allMatch(other -> other.move() && !candidate.move())
+                || takenOn(candidate.disk()).count() + 1 <= atATime - taken.size() - 1;
+    }
+
+    private Stream<Candidate> takenOn(DiskId disk) {
+        return taken.values().stream().filter(candidate -> candidate.disk().equals(disk));
     }
 
     synchronized void release(Slot slot, Duration pause) {
@@ -118,6 +141,7 @@ final class BehindMembers {
                 .mapToObj(index -> new Candidate(
                         new Slot(volume.id(), index),
                         volume.members().get(index).disk(),
+                        RepairBudget.onlyMoves(map, volume),
                         liveCurrent - volume.scheme().readQuorum(),
                         volume.members().get(index).isBehindFromTheStart()))
                 .toList();

@@ -107,16 +107,24 @@ final class CatchUp implements RepairStep {
         if (early.isPositive()) {
             return early;
         }
-        RepairBudget.Grant grant = context.budget().grant(context.maps().get(), current.volume());
-        if (grant.bytes() <= 0) {
-            return context.budget().pause();
+        ClusterMap map = context.maps().get();
+        // Before cluster version 6, the map does not tell whether a moving member has missed writes.
+        boolean move = current.knowsSetbacks() && RepairBudget.onlyMoves(map, current.volume());
+        if (move && members.isWorkerWanted(map)) {
+            end(IDLE);
+            return Duration.ZERO;
         }
-        long begun = current.step(grant.bytes());
+        RepairBudget budget = context.budget();
+        RepairBudget.Grant grant = move ? budget.grantMove(map, current.volume()) : budget.grant(map, current.volume());
+        if (grant.bytes() <= 0) {
+            return budget.pause(grant);
+        }
+        long begun = step(current, grant);
         MemberProgress now = current.progress();
         tally.copiedBytes.add(now.copiedBytes() - counted);
         counted = now.copiedBytes();
         if (begun >= 0) {
-            context.budget().use(grant, begun);
+            budget.use(grant, begun);
             progress = now;
             return Duration.ZERO;
         }
@@ -137,6 +145,16 @@ final class CatchUp implements RepairStep {
         }
         submitCaughtUp(current, now);
         return Duration.ZERO;
+    }
+
+    private long step(Comparison current, RepairBudget.Grant grant) throws ChunkException {
+        long start = context.ticker().nanos();
+        long begun = current.step(grant.bytes());
+        if (grant.isTimed() && (begun > 0 || current.hasLongListing())) {
+            current.awaitCopies();
+            context.budget().useTime(context.ticker().nanos() - start);
+        }
+        return begun;
     }
 
     private boolean hasLostASource(Volume compared, int index)

@@ -184,6 +184,17 @@ final class Comparison {
         return new Completeness.Findings(compared, abandoned, missed, gapsLeft);
     }
 
+    /** Waits for the pending copies. */
+    void awaitCopies() throws ChunkException {
+        copies.drain();
+    }
+
+    /** Whether the listing of the current source takes more than one page, so that it is a load of its own. */
+    boolean hasLongListing() {
+        ChunkPage current = page;
+        return current != null && current.next() != null;
+    }
+
     /** Cancels the pending copies. */
     void abandon() {
         copies.abandon();

@@ -44,10 +44,10 @@ final class QueuedRepairs implements RepairStep {
         ClusterMap map = context.maps().get();
         Volume volume = map.volumes().get(due.get().volume());
         RepairBudget.Grant grant = volume == null
-                ? new RepairBudget.Grant(1, true)
+                ? new RepairBudget.Grant(1, true, false)
                 : context.budget().grant(map, volume);
         if (grant.bytes() <= 0) {
-            return context.budget().pause();
+            return context.budget().pause(grant);
         }
         if (!free.tryAcquire()) {
             return BUSY;

@@ -70,8 +70,15 @@ public final class RepairEngine implements Measured {
      *
      * @param bytesPerSecond the bytes that this node may read while repair is throttled; a coded chunk costs the length of its extent
      * @param crossCheckPeriod the interval between two cross-checks of a member
+     * @param movePercent the share of the time that moves get while they yield to clients or repair
      */
-    public record Pace(long bytesPerSecond, Duration crossCheckPeriod) {
+    public record Pace(long bytesPerSecond, Duration crossCheckPeriod, int movePercent) {
+        public static final int DEFAULT_MOVE_PERCENT = 5;
+
+        public Pace(long bytesPerSecond, Duration crossCheckPeriod) {
+            this(bytesPerSecond, crossCheckPeriod, DEFAULT_MOVE_PERCENT);
+        }
+
         public Pace {
             if (!crossCheckPeriod.isPositive()) {
                 throw new IllegalArgumentException("cross-check-period must be positive");
@@ -93,6 +100,7 @@ public final class RepairEngine implements Measured {
                 environment.group(),
                 new RepairBudget(
                         new Bandwidth(pace.bytesPerSecond(), environment.ticker()),
+                        pace.movePercent(),
                         environment.stores(),
                         environment.ticker()),
                 environment.copyThreads(),

@@ -12,6 +12,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.time.ManualTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -23,11 +24,13 @@ final class BehindMembersTest {
 
     private final BehindMembers members = new BehindMembers(NODE, new ManualTime(1000), 4);
 
-    /** Volumes of one copy that is behind, in this order on these disks. */
+    /** Volumes of one copy that is behind, in this order on these disks. A negative number stands for a move from the last disk. */
     private static ClusterMap map(int disks, int... places) {
         List<Volume> volumes = new ArrayList<>();
         for (int location : places) {
-            Member behind = new Member(NODE, disk(location)).behindSince(5);
+            Member behind = location > 0
+                    ? new Member(NODE, disk(location)).behindSince(5)
+                    : new Member(NODE, disk(-location), 1, new Member.Location(NODE, disk(disks)), true);
             volumes.add(new Volume(
                     new VolumeId(volumes.size() + 1),
                     1,
@@ -63,6 +66,22 @@ final class BehindMembersTest {
         assertThat(takeAll(map(3, 1, 1, 1, 1, 1, 1))).hasSize(2);
         assertThat(takeAll(map(3, 1, 1, 1, 1, 1, 1, 2, 2))).containsExactly(7L);
         assertThat(takeAll(map(3, 1, 1, 1, 1, 1, 1, 2, 2, 3))).containsExactly(9L);
+    }
+
+    @Test
+    void movesLeaveAWorkerToRepairAndGiveUpTheirsForMore() {
+        assertThat(takeAll(map(9, -1, -2, -3, -4))).containsExactly(1L, 2L, 3L);
+        assertThat(takeAll(map(9, -1, -2, -3, -4, 1)))
+                .as("beside a move on its disk")
+                .containsExactly(5L);
+        assertThat(members.isWorkerWanted(map(9, -1, -2, -3, -4, 1))).isFalse();
+
+        ClusterMap twoRepairs = map(9, -1, -2, -3, -4, 1, 5);
+        assertThat(members.isWorkerWanted(twoRepairs)).isTrue();
+        members.isNewObstacle(new BehindMembers.Slot(new VolumeId(6), 0), "its source is away");
+        assertThat(members.isWorkerWanted(twoRepairs)).isFalse();
+        members.release(new BehindMembers.Slot(new VolumeId(2), 0), Duration.ZERO);
+        assertThat(members.take(twoRepairs)).contains(new BehindMembers.Slot(new VolumeId(6), 0));
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ final class RepairBudgetTest {
     @AutoClose
     private final OpenStore source = OpenStore.on(new CrashableFileSystem());
 
-    private final RepairBudget budget = new RepairBudget(bandwidth, node -> Optional.of(source.store), time);
+    private final RepairBudget budget = new RepairBudget(bandwidth, 5, node -> Optional.of(source.store), time);
 
     RepairBudgetTest() throws Exception {
         source.put(source.address(1), OpenStore.bytes(1, 100));
@@ -41,6 +42,10 @@ final class RepairBudgetTest {
 
     /** Whether a volume of {@code ec-2+2} may be repaired although the bandwidth is used up. */
     private boolean mayGoOn(int behind) {
+        return ask(behind, budget::grant).bytes() > 0;
+    }
+
+    private static RepairBudget.Grant ask(int behind, BiFunction<ClusterMap, Volume, RepairBudget.Grant> asking) {
         List<Disk> disks = IntStream.range(0, 4)
                 .mapToObj(i -> new Disk(new DiskId(new UUID(2, i)), NODE, "", Disk.State.HEALTHY, 1, 1))
                 .toList();
@@ -49,9 +54,7 @@ final class RepairBudgetTest {
                 .toList();
         Volume volume =
                 new Volume(new VolumeId(1), 1, "ec-2+2", ProtectionScheme.parse("ec-2+2"), Volume.State.OPEN, members);
-        return budget.grant(ClusterMap.of(1, List.of(new Node(NODE, "", "")), disks, List.of(volume)), volume)
-                        .bytes()
-                > 0;
+        return asking.apply(ClusterMap.of(1, List.of(new Node(NODE, "", "")), disks, List.of(volume)), volume);
     }
 
     private void readForASecond(Work work) throws Exception {
@@ -74,6 +77,20 @@ final class RepairBudgetTest {
 
         readForASecond(new Work("A2"));
         assertThat(mayGoOn(1)).isFalse();
+    }
+
+    @Test
+    void movesYieldToRepairButNotToOtherMoves() {
+        ask(0, budget::grantMove);
+        time.advance(Duration.ofSeconds(1));
+        budget.use(ask(0, budget::grantMove), 1000);
+        assertThat(ask(0, budget::grantMove).isTimed()).isFalse();
+
+        budget.use(ask(1, budget::grant), 1000);
+        assertThat(ask(0, budget::grantMove).isTimed()).isTrue();
+
+        time.advance(Duration.ofSeconds(1));
+        assertThat(ask(0, budget::grantMove).isTimed()).isFalse();
     }
 
     @Test

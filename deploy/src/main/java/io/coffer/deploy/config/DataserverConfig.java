@@ -2,6 +2,7 @@ package io.coffer.deploy.config;
 
 import io.coffer.common.config.HostPort;
 import io.coffer.common.unit.DataSize;
+import io.coffer.dataserver.repair.RepairEngine;
 import java.time.Duration;
 import java.util.List;
 
@@ -47,10 +48,18 @@ public record DataserverConfig(
      *
      * @param bandwidth the bytes per second that repair may read for this node while clients are active. Rebuilding one byte of {@code ec-4+2} reads four.
      *     There is no limit while a volume's nodes are idle, or while the volume tolerates no further failure
+     * @param movePercent the share of the time, from 1 to 100, that this node spends on receiving moved members while clients or repair are active.
+     *     It applies to rebalancing, drains and other moves that restore no protection. An idle store moves data at full speed
      */
-    public record Repair(DataSize bandwidth) {
+    public record Repair(DataSize bandwidth, int movePercent) {
         public Repair() {
-            this(DataSize.parse("100 MiB"));
+            this(DataSize.parse("100 MiB"), RepairEngine.Pace.DEFAULT_MOVE_PERCENT);
+        }
+
+        public Repair {
+            if (movePercent < 1 || movePercent > 100) {
+                throw new IllegalArgumentException("move-percent must be from 1 to 100, not " + movePercent);
+            }
         }
     }
 }

@@ -104,7 +104,10 @@ public final class DataserverProcess implements RoleProcess {
                     data,
                     stores,
                     map,
-                    new RepairEngine.Pace(config.repair().bandwidth().bytes(), config.crossCheckPeriod()));
+                    new RepairEngine.Pace(
+                            config.repair().bandwidth().bytes(),
+                            config.crossCheckPeriod(),
+                            config.repair().movePercent()));
             context.metrics().observe(server);
             context.metrics().observeMap(map);
             Endpoints.listenAdmin(
