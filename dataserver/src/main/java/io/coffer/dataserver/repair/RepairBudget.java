@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * Throttles a node's repair. The bandwidth limit applies while clients use the nodes of a volume. Repair is unthrottled while those nodes are
@@ -27,6 +28,12 @@ final class RepairBudget {
 
     /** A node with less client traffic counts as idle, so that health checks and occasional requests do not slow repair down. */
     private static final long IDLE_BYTES_PER_SECOND = 2L << 20;
+
+    /** The same for moves. It is lower, because a move at full speed could otherwise slow clients down until they count as absent. */
+    private static final long QUIET_BYTES_PER_SECOND = 256L << 10;
+
+    /** Moves yield for this long after clients were seen, so that they do not start at full speed between two requests. */
+    private static final Duration AFTER_CLIENTS = Duration.ofSeconds(3);
 
     /** How long a sample of a node's client traffic stays valid. */
     private static final Duration SAMPLE_PERIOD = Duration.ofMillis(500);
@@ -50,8 +57,22 @@ final class RepairBudget {
     private final Map<NodeId, Sample> samples = new ConcurrentHashMap<>();
     private volatile long repairedNanos;
 
-    /** @param clientBytes the node's total client traffic at that time, or {@link ChunkStore#UNKNOWN} */
-    private record Sample(long nanos, long clientBytes, boolean idle) {}
+    /**
+     * A look at a node's client traffic.
+     *
+     * @param clientBytes the total at that time, or {@link ChunkStore#UNKNOWN}
+     * @param perSecond the rate since the sample before; infinite if it is unknown
+     * @param yieldUntil the time until which moves yield to clients that were seen
+     */
+    private record Sample(long nanos, long clientBytes, double perSecond, long yieldUntil) {
+        boolean isIdle() {
+            return perSecond < IDLE_BYTES_PER_SECOND;
+        }
+
+        boolean isQuiet() {
+            return perSecond < QUIET_BYTES_PER_SECOND && nanos - yieldUntil >= 0;
+        }
+    }
 
     /**
      * Permission to read.
@@ -92,14 +113,14 @@ final class RepairBudget {
             return new Grant(UNTHROTTLED_BYTES, false, false);
         }
         long available = bandwidth.available();
-        return available <= 0 && isIdle(map, volume)
+        return available <= 0 && allNodes(map, volume, Sample::isIdle)
                 ? new Grant(UNTHROTTLED_BYTES, false, false)
                 : new Grant(available, true, false);
     }
 
     /** Like {@link #grant}, for a volume whose members {@linkplain #onlyMoves only move}. */
     Grant grantMove(ClusterMap map, Volume volume) {
-        if (isIdle(map, volume) && ticker.nanos() - repairedNanos >= AFTER_REPAIR.toNanos()) {
+        if (allNodes(map, volume, Sample::isQuiet) && ticker.nanos() - repairedNanos >= AFTER_REPAIR.toNanos()) {
             return new Grant(UNTHROTTLED_BYTES, false, true);
         }
         long bytes = Math.min(TURN_BYTES, bandwidth.available());
@@ -127,30 +148,32 @@ final class RepairBudget {
         return Duration.ofNanos(Math.min(wait, SAMPLE_PERIOD.toNanos()));
     }
 
-    private boolean isIdle(ClusterMap map, Volume volume) {
-        boolean idle = true;
+    private boolean allNodes(ClusterMap map, Volume volume, Predicate<Sample> test) {
+        boolean all = true;
         for (Member member : volume.members()) {
             // Every node is sampled, so that each has an earlier sample to compare with next time.
-            idle &= !map.answers(member.location()) || isIdle(member.node());
+            all &= !map.answers(member.location()) || test.test(sample(member.node()));
             Member.Location previous = member.previous();
-            idle &= previous == null || !map.answers(previous) || isIdle(previous.node());
+            all &= previous == null || !map.answers(previous) || test.test(sample(previous.node()));
         }
-        return idle;
+        return all;
     }
 
-    private boolean isIdle(NodeId node) {
+    private Sample sample(NodeId node) {
         long now = ticker.nanos();
-        Sample before = samples.get(node);
-        if (before != null && now - before.nanos() < SAMPLE_PERIOD.toNanos()) {
-            return before.idle();
+        Sample before =
+                samples.getOrDefault(node, new Sample(now - SAMPLE_PERIOD.toNanos(), ChunkStore.UNKNOWN, 0, now));
+        long elapsed = now - before.nanos();
+        if (elapsed < SAMPLE_PERIOD.toNanos()) {
+            return before;
         }
         long bytes = clientBytes(node);
-        boolean idle = before != null
-                && before.clientBytes() != ChunkStore.UNKNOWN
-                && bytes >= before.clientBytes()
-                && bytes - before.clientBytes() < IDLE_BYTES_PER_SECOND * ((now - before.nanos()) / 1e9);
-        samples.put(node, new Sample(now, bytes, idle));
-        return idle;
+        boolean known = before.clientBytes() != ChunkStore.UNKNOWN && bytes >= before.clientBytes();
+        double perSecond = known ? (bytes - before.clientBytes()) * 1e9 / elapsed : Double.POSITIVE_INFINITY;
+        boolean seen = known && perSecond >= QUIET_BYTES_PER_SECOND && elapsed < AFTER_CLIENTS.toNanos();
+        Sample sample = new Sample(now, bytes, perSecond, seen ? now + AFTER_CLIENTS.toNanos() : before.yieldUntil());
+        samples.put(node, sample);
+        return sample;
     }
 
     private long clientBytes(NodeId node) {

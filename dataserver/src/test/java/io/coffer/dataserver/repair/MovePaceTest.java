@@ -35,6 +35,11 @@ final class MovePaceTest {
     private static final NodeId THERE = new NodeId(new UUID(1, 2));
     private static final int CHUNKS = 40;
     private static final int CHUNK_BYTES = 10_000;
+    private static final int BUSY = 40;
+
+    /** So many reads come only before every third step.  */
+    private static final int SLOW = 6;
+
     private static final Duration READ = Duration.ofMillis(100);
 
     /** One chunk in each turn, and 40 % of the disk's speed. */
@@ -73,8 +78,8 @@ final class MovePaceTest {
         }));
     }
 
-    /** Runs the move to its end, and returns the share of the time in which it was reading. */
-    private double shareOfTime(Member member, int version, boolean clients, int movePercent) throws Exception {
+    /** Runs the move to its end, and returns the share of the time in which the move was reading. */
+    private double shareOfTime(Member member, int version, int clientReads, int movePercent) throws Exception {
         metadata.tell(new RaiseClusterVersion(version));
         metadata.given()
                 .volume(new Volume(
@@ -89,9 +94,7 @@ final class MovePaceTest {
         long start = time.nanos();
         for (int step = 0; metadata.calls(MemberCaughtUp.class).isEmpty(); step++) {
             assertThat(step).isLessThan(2000);
-            if (clients) {
-                readAsClient();
-            }
+            readAsClient(clientReads == BUSY || step % 3 == 0 ? clientReads : 0);
             time.advance(worker.step());
         }
         assertThat(here.get(here.address(CHUNKS - 1), CHUNK_BYTES)).isEqualTo(OpenStore.bytes(CHUNKS - 1, CHUNK_BYTES));
@@ -114,9 +117,9 @@ final class MovePaceTest {
                 new RepairQueue(time));
     }
 
-    private void readAsClient() throws Exception {
+    private void readAsClient(int reads) throws Exception {
         try (Work.Scope scope = new Work("A1").enter()) {
-            for (int read = 0; read < 40; read++) {
+            for (int read = 0; read < reads; read++) {
                 there.get(there.address(0), 1);
             }
         }
@@ -124,27 +127,33 @@ final class MovePaceTest {
 
     @Test
     void aMoveGetsItsShareOfTheTimeWhileClientsUseItsSource() throws Exception {
-        assertThat(shareOfTime(moving, KnownVersions.DISK_FAULTS, true, 5)).isBetween(0.045, 0.055);
+        assertThat(shareOfTime(moving, KnownVersions.DISK_FAULTS, BUSY, 5)).isBetween(0.045, 0.055);
+    }
+
+    /** A move that slows clients down must not take them for gone. */
+    @Test
+    void aMoveYieldsToSlowClientsToo() throws Exception {
+        assertThat(shareOfTime(moving, KnownVersions.DISK_FAULTS, SLOW, 5)).isLessThan(0.07);
     }
 
     @Test
     void theBandwidthLimitHoldsForMovesToo() throws Exception {
-        assertThat(shareOfTime(moving, KnownVersions.DISK_FAULTS, true, 100)).isBetween(0.3, 0.45);
+        assertThat(shareOfTime(moving, KnownVersions.DISK_FAULTS, BUSY, 100)).isBetween(0.3, 0.45);
     }
 
     @Test
     void aMoveIsNotHeldBackWithoutClients() throws Exception {
-        assertThat(shareOfTime(moving, KnownVersions.DISK_FAULTS, false, 5)).isGreaterThan(0.8);
+        assertThat(shareOfTime(moving, KnownVersions.DISK_FAULTS, 0, 5)).isGreaterThan(0.8);
     }
 
     @Test
     void aMoveThatHasMissedWritesIsARepair() throws Exception {
-        assertThat(shareOfTime(moving.withMissedWrites(), KnownVersions.DISK_FAULTS, true, 5))
+        assertThat(shareOfTime(moving.withMissedWrites(), KnownVersions.DISK_FAULTS, BUSY, 5))
                 .isGreaterThan(0.3);
     }
 
     @Test
     void aMoveIsARepairWhileTheClusterDoesNotRecordMissedWrites() throws Exception {
-        assertThat(shareOfTime(moving, KnownVersions.PROFILES, true, 5)).isGreaterThan(0.3);
+        assertThat(shareOfTime(moving, KnownVersions.PROFILES, BUSY, 5)).isGreaterThan(0.3);
     }
 }
