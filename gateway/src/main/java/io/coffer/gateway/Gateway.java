@@ -138,6 +138,7 @@ public final class Gateway implements Measured {
         List.of(
                         store.metadata,
                         store.places,
+                        store.rewrites,
                         store.rootKeys,
                         access.shares,
                         features.accessLogs,
@@ -219,12 +220,14 @@ public final class Gateway implements Measured {
      * Starts all background jobs of a gateway. Call it before the first request, and close the result after the last.
      *
      * @param home the directory for access log lines that cannot be delivered yet; closing writes to it last
+     * @param packAfter the age from which small objects are packed
      */
-    public AutoCloseable startJobs(Scheduler scheduler, NodeId self, FileSystem home) {
+    public AutoCloseable startJobs(Scheduler scheduler, NodeId self, FileSystem home, Duration packAfter) {
         GatewayShare.Source share = () -> GatewayShare.of(store.maps.get(), self);
         List<Job> jobs = new ArrayList<>(access.identities.jobs());
         jobs.add(features.domains.watch().loadAndFollow());
         jobs.add(store.rootKeys.job());
+        jobs.addAll(store.rewrites.jobs(share, packAfter));
         jobs.add(new PurgeOrders(store.metadata).job(features.cache));
         ObjectCensus census = new ObjectCensus(store.bucketService, share);
         jobs.addAll(List.of(
@@ -240,6 +243,7 @@ public final class Gateway implements Measured {
         return () -> {
             try (logs) {
                 coding.close();
+                store.rewriting.shutdownNow();
                 others.close();
                 features.cache.close();
                 features.history.finish();

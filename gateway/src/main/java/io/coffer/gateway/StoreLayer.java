@@ -21,9 +21,12 @@ import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.object.ObjectReader;
 import io.coffer.gateway.store.object.ObjectService;
 import io.coffer.gateway.store.object.ObjectWriter;
+import io.coffer.gateway.store.rewrite.Rewrites;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /** Wires the layer {@code store}: metadata, objects, buckets and keys, without HTTP. */
 final class StoreLayer {
@@ -37,6 +40,8 @@ final class StoreLayer {
     final BucketDocuments documents;
     final ObjectService objects;
     final BucketService bucketService;
+    final Rewrites rewrites;
+    final ExecutorService rewriting = Executors.newVirtualThreadPerTaskExecutor();
     final Protections protections;
     final KeyStore keys;
     final RootKeyWatch rootKeys;
@@ -57,6 +62,7 @@ final class StoreLayer {
         documents = new BucketDocuments(metadata, buckets);
         objects = new ObjectService(metadata, reader, writer, parts.random());
         bucketService = new BucketService(metadata, buckets);
+        rewrites = new Rewrites(metadata, maps, bucketService, writer, rewriting, clock);
         protections = new Protections(metadata, maps, settings.writes().defaultPolicy(), Protections.VOLUME_PATIENCE);
         keys = new KeyStore(metadata, parts.roots(), settings.encryption().region(), clock, parts.secrets());
         rootKeys = new RootKeyWatch(parts.roots(), Ticker.SYSTEM);

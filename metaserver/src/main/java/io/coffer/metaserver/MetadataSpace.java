@@ -9,6 +9,7 @@ import io.coffer.common.metadata.bucket.BucketCommand;
 import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.encryption.RenewSeals;
 import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.upload.UploadCommand;
 import io.coffer.common.time.Ticker;
 import java.io.IOException;
@@ -159,7 +160,10 @@ final class MetadataSpace {
         return switch (command) {
             case ObjectCommand<?> aboutObjects -> adds(aboutObjects);
             case UploadCommand<?> aboutUploads -> !(aboutUploads instanceof UploadCommand.AbortUpload);
-            case PartitionCommand.OpenPartition _, RenewSeals _, BucketCommand.CreateBucket _ -> true;
+            case PartitionCommand.OpenPartition _,
+                    RenewSeals _,
+                    RewriteCommand.ReplaceRuns _,
+                    BucketCommand.CreateBucket _ -> true;
             case BucketCommand.SetBucketDocument document -> document.content() != null;
             // The cluster's own figures and an operator's commands are few, and a full store must start.
             default -> false;

@@ -20,6 +20,8 @@ public enum JobKind {
     CACHE_PURGE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Applies purge requests to the delivery cache."),
     CERTIFICATE_REPORTS(
             Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the expiry of the certificates of a process."),
+    CONVERSION(
+            Ownership.SHARE, Pause.ALLOWED, "", "Rewrites the objects of buckets whose protection policy was changed."),
     DIRECTORY_SYNC(Ownership.SHARE, Pause.REFUSED, "", "Compares users with the LDAP directory."),
     DISK_REMOVAL(Ownership.LEADER, Pause.REFUSED, "", "Removes replaced disks from the cluster map."),
     DISK_REPORTS(Ownership.LEADER, Pause.REFUSED, "", "Records the state and free space of disks."),
@@ -54,6 +56,7 @@ public enum JobKind {
             Ownership.LEADER, Pause.ALLOWED, "disks", "Deletes the orphan chunks that an operator has approved."),
     ORPHAN_SCAN(
             Ownership.LEADER, Pause.ALLOWED, "disks", "Scans all disks for orphan chunks, and deletes or holds them."),
+    PACKING(Ownership.SHARE, Pause.ALLOWED, "", "Packs small objects into erasure-coded extents."),
     PART_RELEASE(Ownership.LEADER, Pause.ALLOWED, "", "Releases the parts of deleted objects and aborted uploads."),
     RECLAIM(Ownership.LEADER, Pause.ALLOWED, "", "Deletes the chunks of deleted data."),
     REGISTRATION(

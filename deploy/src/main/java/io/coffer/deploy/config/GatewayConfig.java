@@ -16,6 +16,7 @@ import java.time.Duration;
  *     interfaces are bound
  * @param readFiles whether chunks of dataservers on the same host are read directly from their files where possible
  * @param inlineLimit the size up to which objects are stored in the metadata; at most 128 KiB
+ * @param packAfter the age from which small objects are packed into erasure-coded extents. See docs/concepts/protection.md#small-objects-are-packed
  */
 public record GatewayConfig(
         NodeConfig node,
@@ -25,6 +26,7 @@ public record GatewayConfig(
         ServerConfig.Tls tls,
         boolean readFiles,
         DataSize inlineLimit,
+        Duration packAfter,
         ServerConfig.Metadata metadata,
         ServerConfig.Memory memory,
         CacheConfig cache,
@@ -44,6 +46,7 @@ public record GatewayConfig(
                 new ServerConfig.Tls(),
                 true,
                 ServerConfig.Storage.DEFAULT.inlineLimit(),
+                ServerConfig.Storage.DEFAULT.packAfter(),
                 new ServerConfig.Metadata(),
                 new ServerConfig.Memory(),
                 new CacheConfig(),
@@ -69,6 +72,7 @@ public record GatewayConfig(
                 admin,
                 tls,
                 inlineLimit,
+                packAfter,
                 metadata,
                 memory,
                 cache,

@@ -3,6 +3,7 @@ package io.coffer.deploy.config;
 import io.coffer.common.unit.DataSize;
 import io.coffer.gateway.access.federation.FederationSettings;
 import io.coffer.gateway.core.switches.Layer;
+import java.time.Duration;
 
 /**
  * The settings of the gateway role, which the configuration of each kind of process supplies.
@@ -17,6 +18,7 @@ public record GatewaySettings(
         ServerConfig.Admin admin,
         ServerConfig.Tls tls,
         DataSize inlineLimit,
+        Duration packAfter,
         ServerConfig.Metadata metadata,
         ServerConfig.Memory memory,
         CacheConfig cache,

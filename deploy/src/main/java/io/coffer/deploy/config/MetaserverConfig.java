@@ -68,6 +68,7 @@ public record MetaserverConfig(
                 admin,
                 new ServerConfig.Tls(),
                 DataSize.ofBytes(0),
+                ServerConfig.Storage.DEFAULT.packAfter(),
                 new ServerConfig.Metadata(),
                 new ServerConfig.Memory(DataSize.parse("4 MiB")),
                 new CacheConfig(),

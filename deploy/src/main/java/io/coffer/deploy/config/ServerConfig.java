@@ -86,6 +86,7 @@ public record ServerConfig(
                 admin,
                 tls,
                 storage.inlineLimit(),
+                storage.packAfter(),
                 metadata,
                 memory,
                 cache,
@@ -280,17 +281,23 @@ public record ServerConfig(
      * @param protection the scheme of buckets without a protection policy: {@code replica-N} or {@code ec-K+M}. Empty means one copy on each of up to
      *     three disks, or {@code ec-4+2} for a new store with eight or more. See docs/concepts/protection.md
      * @param inlineLimit the size up to which objects are stored in the metadata; at most 128 KiB
+     * @param packAfter the age from which small objects are packed into erasure-coded extents. See docs/concepts/protection.md#small-objects-are-packed
      * @param scrubPeriod the period in which every stored byte is read and checked once, including the metadata and their copies
      * @param crossCheckPeriod the period in which the chunk lists of each volume's members are compared once
      */
-    public record Storage(String protection, DataSize inlineLimit, Duration scrubPeriod, Duration crossCheckPeriod) {
+    public record Storage(
+            String protection,
+            DataSize inlineLimit,
+            Duration packAfter,
+            Duration scrubPeriod,
+            Duration crossCheckPeriod) {
         private static final DataSize MAX_INLINE_LIMIT = DataSize.parse("128 KiB");
 
-        /** The processes of a cluster have the last three settings at their top level, and take their defaults from here. */
+        /** The processes of a cluster have the last four settings at their top level, and take their defaults from here. */
         static final Storage DEFAULT = new Storage();
 
         public Storage() {
-            this("", DataSize.parse("8 KiB"), Duration.ofDays(14), Duration.ofDays(7));
+            this("", DataSize.parse("8 KiB"), Duration.ofHours(1), Duration.ofDays(14), Duration.ofDays(7));
         }
 
         public Storage {

@@ -144,7 +144,8 @@ public final class GatewayRole {
         CloseStack resources = context.resources();
         context.metrics().observe(buffers);
         context.metrics().observe(gateway);
-        resources.add(homeWriters.apply(gateway.startJobs(context.scheduler(), context.node(), home)));
+        resources.add(
+                homeWriters.apply(gateway.startJobs(context.scheduler(), context.node(), home, settings.packAfter())));
         resources.add(relay.listen(context.scheduler(), gateway.responder()));
         return new GatewayEndpoints(
                 settings.s3(),

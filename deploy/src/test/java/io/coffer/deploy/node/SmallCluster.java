@@ -270,6 +270,7 @@ final class SmallCluster implements AutoCloseable {
                 defaults.tls(),
                 readFiles,
                 DataSize.ofBytes(0),
+                defaults.packAfter(),
                 defaults.metadata(),
                 defaults.memory(),
                 defaults.cache(),

@@ -187,7 +187,8 @@ final class SplitStore implements AutoCloseable {
         open(gateway.startJobs(
                 new Scheduler(Ticker.SYSTEM, WallClock.SYSTEM),
                 new NodeId(UUID.randomUUID()),
-                new CrashableFileSystem()));
+                new CrashableFileSystem(),
+                Duration.ofHours(1)));
         URI s3 = listen("s3", gateway.s3(), gateway.protocolErrors());
         URI admin = listen("admin", gateway.admin(), HttpErrorRenderer.PLAIN_TEXT);
         return open(new Store(s3, admin, StoreProcess.ACCESS_KEY, StoreProcess.SECRET_KEY));

@@ -7,6 +7,7 @@ import io.coffer.common.chunk.ChunkStore;
 import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.ExtentId;
@@ -43,6 +44,7 @@ public final class DiskSurvey {
     private final FoundChunks known = new FoundChunks();
     private final Map<NodeId, Node> nodes = new LinkedHashMap<>();
     private final Map<Member.Location, DiskStatus> disks = new LinkedHashMap<>();
+    private final LaterCopies laterCopies;
     private @Nullable Successors successors;
     private Unknown unknown = new Unknown(0, 0, Long.MAX_VALUE, 0);
 
@@ -61,6 +63,7 @@ public final class DiskSurvey {
     DiskSurvey(RestoredMetadata metadata, GroupStore scratch) {
         this.metadata = metadata;
         this.scratch = scratch;
+        this.laterCopies = new LaterCopies(scratch);
     }
 
     /**
@@ -104,6 +107,7 @@ public final class DiskSurvey {
                     note(tx, Placed.of(address), new Holder(address.index(), location));
                 } else if (!later.offer(tx, location, chunk)) {
                     noteUnknown(address.extent(), chunk.length());
+                    laterCopies.offer(tx, location, chunk, chunks);
                 }
             }
             scratch.commit(tx, SCRATCH_INDEX);
@@ -117,6 +121,29 @@ public final class DiskSurvey {
             successors = new Successors(metadata, this, scratch);
         }
         return successors;
+    }
+
+    LaterCopies laterCopies() {
+        return laterCopies;
+    }
+
+    /** The disks that have chunks of an extent that the restored metadata need. */
+    List<Holder> holders(Placed placed) {
+        return known.of(scratch.begin(), listOf(placed.volume()), placed);
+    }
+
+    /** How many more chunks of an extent the listed disks have than it takes to read it. */
+    int spare(ProtectionScheme scheme, List<Holder> holders) {
+        return FoundChunks.slots(holders.stream()
+                        .filter(holder -> holder.slot() < scheme.width() && disks.containsKey(holder.location()))
+                        .toList())
+                - scheme.readQuorum();
+    }
+
+    /** Takes back the count of an unknown chunk that the restored metadata need after all. */
+    void recognise(long chunkBytes) {
+        unknown = new Unknown(
+                unknown.chunks() - 1, unknown.bytes() - chunkBytes, unknown.oldestMillis(), unknown.newestMillis());
     }
 
     /** Notes a chunk that the restored metadata need, in a transaction of the scratch store. */

@@ -53,8 +53,7 @@ final class FoundChunks {
                 byte[] group = Arrays.copyOf(rows.key(), list.length + PLACED_BYTES);
                 List<Holder> holders = new ArrayList<>();
                 for (; rows.valid() && Keys.startsWith(rows.key(), group); rows.next()) {
-                    ByteBuffer rest = ByteBuffer.wrap(rows.key()).position(group.length);
-                    holders.add(new Holder(rest.getInt(), places.get(rest.getInt())));
+                    holders.add(holder(rows.key(), group.length));
                 }
                 ByteBuffer ids = ByteBuffer.wrap(group).position(list.length);
                 action.accept(
@@ -63,16 +62,37 @@ final class FoundChunks {
         }
     }
 
+    /** The disks that have chunks of one extent of a list. */
+    List<Holder> of(Reader reader, byte[] list, Placed placed) {
+        byte[] prefix = prefix(list, placed, 0).array();
+        List<Holder> holders = new ArrayList<>();
+        try (Rows<Long> rows = reader.scanPrefix(Tables.NUMBERS, prefix)) {
+            for (; rows.valid(); rows.next()) {
+                holders.add(holder(rows.key(), prefix.length));
+            }
+        }
+        return holders;
+    }
+
+    private Holder holder(byte[] row, int at) {
+        ByteBuffer rest = ByteBuffer.wrap(row).position(at);
+        return new Holder(rest.getInt(), places.get(rest.getInt()));
+    }
+
+    private static ByteBuffer prefix(byte[] list, Placed placed, int more) {
+        return ByteBuffer.allocate(list.length + PLACED_BYTES + more)
+                .put(list)
+                .put(ContentRows.extent(placed.extent()))
+                .putLong(placed.volume().value());
+    }
+
     /** How many different chunks of an extent these disks have. */
     static int slots(List<Holder> holders) {
         return (int) holders.stream().mapToInt(Holder::slot).distinct().count();
     }
 
     private byte[] row(byte[] list, Placed placed, Holder holder) {
-        return ByteBuffer.allocate(list.length + PLACED_BYTES + 2 * Integer.BYTES)
-                .put(list)
-                .put(ContentRows.extent(placed.extent()))
-                .putLong(placed.volume().value())
+        return prefix(list, placed, 2 * Integer.BYTES)
                 .putInt(holder.slot())
                 .putInt(numbers.computeIfAbsent(holder.location(), this::number))
                 .array();

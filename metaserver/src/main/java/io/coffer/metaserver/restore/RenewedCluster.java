@@ -12,6 +12,7 @@ import io.coffer.common.metadata.cluster.BackupMarks;
 import io.coffer.common.metadata.cluster.BackupNotes;
 import io.coffer.common.metadata.cluster.DocumentReply;
 import io.coffer.common.metadata.cluster.HeldOrphans;
+import io.coffer.common.metadata.rewrite.ConversionProgress;
 import io.coffer.common.seal.Sealer;
 import io.coffer.metaserver.state.bucket.BucketRows;
 import io.coffer.metaserver.state.bucket.StoredBucket;
@@ -84,6 +85,14 @@ final class RenewedCluster {
                     ValueNames.BACKUP_JOBS,
                     BackupAgenda.open(agenda.value(), sealer).withoutJob().seal(sealer));
         }
+        // A bucket group may have been copied before the runs that the stored position has passed were moved.
+        each(
+                BucketRows.CONVERSIONS,
+                'c',
+                (row, progress) -> tx.put(
+                        BucketRows.CONVERSIONS,
+                        row,
+                        progress.stage() == ConversionProgress.Stage.WALKING ? ConversionProgress.START : progress));
         Map<GroupId, Map<Long, StoredPartition>> partitions = new HashMap<>();
         each(BucketRows.BUCKETS, 'b', (row, stored) -> {
             Bucket bucket = renewed(stored.bucket());
@@ -145,7 +154,8 @@ final class RenewedCluster {
                         new PartitionSettings(
                                 settings.partition().versioning(),
                                 settings.partition().lock(),
-                                revision),
+                                revision,
+                                bucket.policyChange()),
                         settings.ownership(),
                         settings.publicAccessBlock(),
                         settings.accelerationSuspended(),

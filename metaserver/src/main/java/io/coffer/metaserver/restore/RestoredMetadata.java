@@ -3,11 +3,13 @@ package io.coffer.metaserver.restore;
 import io.coffer.common.backup.DamagedException;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.RequestId;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupQuery;
@@ -170,7 +172,9 @@ public final class RestoredMetadata implements AutoCloseable {
             RenewedMap map = new RenewedMap(system, map(), nowMillis);
             founder.ifPresent(map::replaceMetaservers);
             Successors successors = survey.successors();
-            successors.replace(map.adopt(survey, successors.choose()), nowMillis);
+            Map<VolumeId, VolumeKind> needed = new MovedRuns(this, scratch).move();
+            needed.putAll(successors.choose());
+            successors.replace(map.adopt(survey, needed), nowMillis);
             Map<GroupId, Map<Long, StoredPartition>> partitions =
                     new RenewedCluster(system, nowMillis).renew(notes, sealer, survey.unknown());
             Map<GroupId, LogPosition> positions = new TreeMap<>();
@@ -211,7 +215,7 @@ public final class RestoredMetadata implements AutoCloseable {
         ByteBuffer after = ByteBuffer.allocate(0);
         do {
             Transaction tx = store.begin();
-            Stamp stamp = new Stamp(number(tx, Tables.CLOCK) + 1, number(tx, Tables.LOCK_CLOCK));
+            Stamp stamp = nextStamp(tx);
             Reply reply = rules.apply(
                     tx,
                     stamp,
@@ -221,6 +225,11 @@ public final class RestoredMetadata implements AutoCloseable {
             store.commit(tx, store.applied());
             after = ((PurgedReply) reply).last();
         } while (after.hasRemaining());
+    }
+
+    /** The stamp for a change of a group's rows. The caller stores its end as the group's clock. */
+    static Stamp nextStamp(Transaction tx) {
+        return new Stamp(number(tx, Tables.CLOCK) + 1, number(tx, Tables.LOCK_CLOCK));
     }
 
     /** The time of a group's last command. */

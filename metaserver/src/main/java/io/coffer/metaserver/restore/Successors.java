@@ -150,6 +150,19 @@ final class Successors {
         });
     }
 
+    /** The further failures that the best successor of a waiting stand-in tolerates; negative if it has none, or the slice is of another extent. */
+    int spare(ExtentSlice slice) {
+        return slice.standsInFor() == null
+                ? -1
+                : best(candidates(slice)).map(Candidate::spare).orElse(-1);
+    }
+
+    /** Whether a slice looks like several stand-ins, so that no other extent is known to have its bytes. */
+    boolean isAmbiguous(ExtentSlice slice) {
+        return Objects.equals(
+                scratch.begin().get(Tables.NUMBERS, key(STAND_INS, slice.extent(), slice.extentLength())), AMBIGUOUS);
+    }
+
     private boolean isSafer(Placed successor, ExtentSlice standIn, Map<VolumeId, Volume> volumes) {
         int spare = survey.spareChunks(volumes.get(successor.volume()), successor.extent());
         return spare >= Math.max(0, survey.spareChunks(volumes.get(standIn.volume()), standIn.extent()));

@@ -64,6 +64,10 @@ public final class MemoryCluster implements ChunkStores, AutoCloseable {
     final MemoryMetadata metadata;
     final Groups groups;
     final Map<DiskId, Map<ExtentId, ChunkDescriptor>> chunks = new HashMap<>();
+
+    /** The bytes of the few chunks that may be read. */
+    public final Map<ChunkAddress, ByteBuffer> contents = new HashMap<>();
+
     final Map<DiskId, ChunkError> broken = new HashMap<>();
 
     /** The disk of each call that deletes chunks. */
@@ -240,7 +244,11 @@ public final class MemoryCluster implements ChunkStores, AutoCloseable {
 
         @Override
         public void read(ChunkAddress chunk, long offset, ByteBuffer target) {
-            throw new AssertionError("background work doesn't read");
+            ByteBuffer bytes = contents.get(chunk);
+            if (bytes == null) {
+                throw new AssertionError("background work doesn't read");
+            }
+            target.put(bytes.slice((int) offset, target.remaining()));
         }
 
         @Override

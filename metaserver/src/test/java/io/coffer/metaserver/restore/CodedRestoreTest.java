@@ -9,13 +9,17 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.erasure.ErasureCode;
+import io.coffer.common.erasure.PackIndex;
 import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.id.VersionId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.common.io.MemoryTempDirFactory;
 import io.coffer.common.metadata.Query;
@@ -37,10 +41,15 @@ import io.coffer.common.metadata.object.ObjectAttributes;
 import io.coffer.common.metadata.object.ObjectCommand;
 import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectReply;
+import io.coffer.common.metadata.object.Packing;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.rewrite.FindRuns;
+import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.common.metadata.rewrite.RewriteCommand;
+import io.coffer.common.metadata.rewrite.RunReplacement;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.standin.StandInsReply;
@@ -54,6 +63,7 @@ import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.state.cluster.MapRows;
 import io.coffer.metaserver.store.Snapshot;
 import io.coffer.metaserver.store.Transaction;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -64,6 +74,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -389,5 +400,89 @@ final class CodedRestoreTest {
         assertThat(waiting()).isEqualTo(5);
         assertThat(restored.map().volumes()).doesNotContainKey(LATER.id());
         assertThat(restored.survey().unknown().chunks()).isEqualTo(13);
+    }
+
+    @Test
+    void anExtentThatWasConvertedAndDeletedSinceIsFoundInAVolumeOfAnyScheme() throws Exception {
+        ExtentId coded = successor(put("to-code", extent(COPIES)));
+        store(LATER, coded, 7, 6, 5, 4, 3);
+        Volume laterCopies = volume(4, VolumeKind.parse("replica-2"), 5, 6);
+        ExtentId copies = successor(put("to-copies", extent(CODED)));
+        store(laterCopies, copies, 5, 6);
+        ExtentId kept = put("kept", extent(COPIES));
+        store(COPIES, kept, 0, 1, 2);
+        store(LATER, successor(kept), 7, 6, 5, 4, 3);
+
+        assertThat(restore()).isEmpty();
+
+        assertThat(sliceOf("to-code").extent()).isEqualTo(coded);
+        assertThat(sliceOf("to-copies").extent()).isEqualTo(copies);
+        assertThat(sliceOf("kept").extent()).isEqualTo(kept);
+        assertThat(membersOf(LATER)).isEqualTo(LATER.members());
+        assertThat(membersOf(laterCopies)).isEqualTo(laterCopies.members());
+        assertThat(restored.survey().unknown().chunks()).isEqualTo(5);
+    }
+
+    @Test
+    void aCopyFollowsToTheSuccessorThatTheBackupKnows() throws Exception {
+        ExtentSlice shared = extent(COPIES);
+        put("a", shared);
+        VersionId version = group.ask(new ObjectQuery.GetObject(ref(bucket), "a", VersionSelector.LATEST, Window.NONE))
+                .version()
+                .version();
+        group.tell(new ObjectCommand.PutObject(
+                ref(bucket),
+                "b",
+                TestGroup.OWNER,
+                TestGroup.ETAG,
+                LENGTH,
+                null,
+                ObjectAttributes.EMPTY,
+                new Payload.Shared(ref(bucket), "a", version, 0, LENGTH),
+                WriteCondition.NONE,
+                Versioning.UNVERSIONED));
+        FoundRun run = group.ask(new FindRuns(ref(bucket), "a", ByteBuffer.allocate(0), Long.MAX_VALUE, false, 1))
+                .runs()
+                .getFirst();
+        ExtentSlice coded = shared.codedAs(successor(shared.extent()), CODED.id());
+        group.tell(new RewriteCommand.ReplaceRuns(
+                ref(bucket),
+                true,
+                List.of(new RunReplacement(run.position(), RunReplacement.fingerprint(run.stored()), coded))));
+        store(CODED, coded.extent(), 0, 1, 2, 3, 4);
+
+        assertThat(restore()).isEmpty();
+
+        assertThat(sliceOf("b")).isEqualTo(coded);
+    }
+
+    @Test
+    void packedBytesAreFoundByTheIndexEvenWithoutTheChunkThatHoldsIt() throws Exception {
+        ExtentId first = put("a", extent(COPIES));
+        ExtentId second = put("b", extent(COPIES));
+        put("deleted", extent(COPIES));
+        ExtentId pack = PackIndex.asPack(ExtentId.create(takenMillis + DAY, random));
+        ByteBuffer[] chunks =
+                Stream.generate(() -> ByteBuffer.allocate(LENGTH)).limit(5).toArray(ByteBuffer[]::new);
+        chunks[0]
+                .duplicate()
+                .put(new PackIndex(List.of(
+                                new PackIndex.Entry(first.low(), LENGTH, LENGTH),
+                                new PackIndex.Entry(second.low(), 2 * LENGTH, LENGTH)))
+                        .encode());
+        ErasureCode.of(new ProtectionScheme.ErasureCoded(3, 2))
+                .encode(Arrays.copyOf(chunks, 3), Arrays.copyOfRange(chunks, 3, 5));
+        store(LATER, 3 * LENGTH, pack, GONE, 6, 5, 4, 3);
+        for (int slot = 0; slot < chunks.length; slot++) {
+            disks.contents.put(
+                    new ChunkAddress(LATER.members().get(slot).disk(), LATER.id(), 1, pack, slot),
+                    chunks[slot].clear());
+        }
+
+        assertThat(restore()).containsExactly("deleted");
+
+        assertThat(sliceOf("b").extent()).isEqualTo(pack);
+        assertThat(sliceOf("b").packing()).isEqualTo(new Packing(3 * LENGTH, 2 * LENGTH, second.low()));
+        assertThat(restored.survey().unknown().chunks()).isZero();
     }
 }

@@ -46,6 +46,11 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
 import io.coffer.common.metadata.object.WriteCondition;
 import io.coffer.common.metadata.reclaim.ReclaimCommand;
+import io.coffer.common.metadata.rewrite.FindRuns;
+import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.common.metadata.rewrite.Revisit;
+import io.coffer.common.metadata.rewrite.RewriteCommand;
+import io.coffer.common.metadata.rewrite.RunReplacement;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.upload.PartName;
 import io.coffer.common.metadata.upload.UploadCommand;
@@ -147,6 +152,10 @@ class LockedVersionsSeededTest {
             Reply answer = group.tell(command);
             if (command instanceof ReplaceStandIn replacement) {
                 locked.replaceAll(kept -> kept.after(replacement));
+            } else if (command instanceof RewriteCommand.ReplaceRuns replaced) {
+                for (RunReplacement replacement : replaced.replacements()) {
+                    follow(replacement.successor());
+                }
             } else if (answer instanceof PurgedReply reply) {
                 purged = reply.last();
                 // What is locked stays in a bucket that is there again.
@@ -322,6 +331,11 @@ class LockedVersionsSeededTest {
                         BUCKET, PARTITION.partition(), purged, random.nextInt(1, 50), 0));
         all.put(ReplaceStandIn.class, this::anyReplacement);
         all.put(RenewSeals.class, this::anyRenewal);
+        all.put(RewriteCommand.ReplaceRuns.class, this::anyRewrite);
+        all.put(RewriteCommand.QueueRevisit.class, () -> new RewriteCommand.QueueRevisit(BUCKET, key()));
+        all.put(
+                RewriteCommand.FinishRevisit.class,
+                () -> new RewriteCommand.FinishRevisit(new Revisit(BUCKET, key(), 1)));
         all.put(
                 ReclaimCommand.ForgetExtents.class,
                 () -> new ReclaimCommand.ForgetExtents(
@@ -345,6 +359,42 @@ class LockedVersionsSeededTest {
                 .putLong(SEAL_KEY.getLeastSignificantBits())
                 .putInt(version)
                 .rewind());
+    }
+
+    /** Moves one run, sometimes with a fingerprint that is not its own. */
+    private RewriteCommand.ReplaceRuns anyRewrite() {
+        try {
+            List<FoundRun> runs = group.ask(
+                            new FindRuns(PARTITION, key(), ByteBuffer.allocate(0), Long.MAX_VALUE, false, 100))
+                    .runs();
+            if (runs.isEmpty()) {
+                return new RewriteCommand.ReplaceRuns(PARTITION, false, List.of());
+            }
+            FoundRun run = runs.get(random.nextInt(runs.size()));
+            ExtentSlice stored = ((DataRun.ExtentRun) run.stored()).slice();
+            ExtentSlice successor =
+                    stored.codedAs(stored.extent().successor(group.nowMillis(), random), TestGroup.CODED_VOLUME);
+            ByteBuffer fingerprint =
+                    random.nextInt(4) == 0 ? ByteBuffer.allocate(1) : RunReplacement.fingerprint(run.stored());
+            return new RewriteCommand.ReplaceRuns(
+                    PARTITION, true, List.of(new RunReplacement(run.position(), fingerprint, successor)));
+        } catch (RefusedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** The bytes of a locked version may move to a copy of themselves. */
+    private void follow(ExtentSlice successor) throws RefusedException {
+        for (int i = 0; i < locked.size(); i++) {
+            Locked kept = locked.get(i);
+            ExtentSlice moved = kept.extent().movedTo(successor);
+            if (kept.extent().origin() == successor.origin()
+                    && group.get(kept.key(), kept.version(), new Window.Range(0, Long.MAX_VALUE))
+                            .runs()
+                            .equals(List.of(new DataRun.ExtentRun(moved)))) {
+                locked.set(i, new Locked(kept.key(), kept.version(), moved, kept.lock()));
+            }
+        }
     }
 
     /** Aimed at seals that aren't what is there. */

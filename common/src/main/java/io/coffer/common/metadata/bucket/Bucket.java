@@ -96,6 +96,10 @@ public record Bucket(
         return settings.partition().versioning();
     }
 
+    public PolicyChange policyChange() {
+        return settings.partition().policyChange();
+    }
+
     public Bucket withPolicy(String newPolicy) {
         return new Bucket(
                 id, name, owner, region, createdMillis, state, newPolicy, partitions, settings, tenant, anyCase);

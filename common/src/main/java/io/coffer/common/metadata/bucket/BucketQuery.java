@@ -6,6 +6,7 @@ import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.SystemGroupQuery;
 import io.coffer.proto.metadata.QueryMessages;
+import io.coffer.proto.metadata.RewriteMessages;
 import org.jspecify.annotations.Nullable;
 
 /** Queries about the names, settings, documents and purges of buckets. */
@@ -19,6 +20,18 @@ public sealed interface BucketQuery<R extends Reply> extends SystemGroupQuery<R>
 
         public static GetBucket fromMessage(QueryMessages.GetBucket m) {
             return new GetBucket(m.getFoldedName());
+        }
+    }
+
+    /** The bucket with an id, in any state; NO_SUCH_BUCKET. It needs version 6 of the cluster. */
+    record GetBucketById(BucketId bucket) implements BucketQuery<BucketReply> {
+        @Override
+        public void writeTo(QueryMessages.Query.Builder envelope) {
+            envelope.getGetBucketByIdBuilder().setBucket(bucket.value());
+        }
+
+        public static GetBucketById fromMessage(RewriteMessages.GetBucketById m) {
+            return new GetBucketById(new BucketId(m.getBucket()));
         }
     }
 

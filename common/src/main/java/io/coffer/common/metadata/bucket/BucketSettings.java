@@ -106,15 +106,23 @@ public record BucketSettings(
         };
     }
 
+    public BucketSettings with(PolicyChange change) {
+        return withPartition(new PartitionSettings(partition.versioning(), partition.lock(), revision + 1, change));
+    }
+
     private BucketSettings withPartition(Versioning versioning, ObjectLock lock, long next) {
+        return withPartition(new PartitionSettings(versioning, lock, next, partition.policyChange()));
+    }
+
+    private BucketSettings withPartition(PartitionSettings next) {
         return new BucketSettings(
-                new PartitionSettings(versioning, lock, next),
+                next,
                 ownership,
                 publicAccessBlock,
                 accelerationSuspended,
                 encryption,
                 documents,
-                next,
+                next.revision(),
                 applied);
     }
 
@@ -159,6 +167,8 @@ public record BucketSettings(
                 .setRevision(this.revision)
                 .setApplied(applied)
                 .setPartitionRevision(partition.revision())
+                .setConvertedMillis(partition.policyChange().millis())
+                .setConverting(partition.policyChange().converting())
                 .setOwnership(ObjectOwnership.toMessage(ownership))
                 .setAccelerationSuspended(accelerationSuspended);
         if (!partition.lock().equals(ObjectLock.OFF)) {
@@ -185,7 +195,11 @@ public record BucketSettings(
                 .forEach(document ->
                         documents.put(DocumentKind.fromMessage(document.getKind()), document.getRevision()));
         return new BucketSettings(
-                new PartitionSettings(versioning, ObjectLock.fromMessage(m.getLock()), m.getPartitionRevision()),
+                new PartitionSettings(
+                        versioning,
+                        ObjectLock.fromMessage(m.getLock()),
+                        m.getPartitionRevision(),
+                        new PolicyChange(m.getConvertedMillis(), m.getConverting())),
                 ObjectOwnership.fromMessage(m.getOwnership()),
                 m.hasPublicAccessBlock() ? PublicAccessBlock.fromMessage(m.getPublicAccessBlock()) : null,
                 m.getAccelerationSuspended(),

@@ -9,9 +9,13 @@ import io.coffer.proto.metadata.ValueMessages;
  * @param revision the bucket's revision that brought them; 0 where nobody has told a partition yet, which then goes by what commands
  *     say
  */
-public record PartitionSettings(Versioning versioning, ObjectLock lock, long revision) {
+public record PartitionSettings(Versioning versioning, ObjectLock lock, long revision, PolicyChange policyChange) {
     /** Of a partition that was never told any. */
     public static final PartitionSettings UNTOLD = new PartitionSettings(Versioning.UNVERSIONED, ObjectLock.OFF, 0);
+
+    public PartitionSettings(Versioning versioning, ObjectLock lock, long revision) {
+        this(versioning, lock, revision, PolicyChange.NONE);
+    }
 
     /** What holds for a command that believes in {@code told}. */
     public Versioning versioning(Versioning told) {
@@ -21,7 +25,9 @@ public record PartitionSettings(Versioning versioning, ObjectLock lock, long rev
     public ValueMessages.PartitionSettings toMessage() {
         ValueMessages.PartitionSettings.Builder m = ValueMessages.PartitionSettings.newBuilder()
                 .setVersioning(versioning.toMessage())
-                .setRevision(revision);
+                .setRevision(revision)
+                .setConvertedMillis(policyChange.millis())
+                .setConverting(policyChange.converting());
         if (!lock.equals(ObjectLock.OFF)) {
             m.setLock(lock.toMessage());
         }
@@ -30,6 +36,9 @@ public record PartitionSettings(Versioning versioning, ObjectLock lock, long rev
 
     public static PartitionSettings fromMessage(ValueMessages.PartitionSettings m) {
         return new PartitionSettings(
-                Versioning.fromMessage(m.getVersioning()), ObjectLock.fromMessage(m.getLock()), m.getRevision());
+                Versioning.fromMessage(m.getVersioning()),
+                ObjectLock.fromMessage(m.getLock()),
+                m.getRevision(),
+                new PolicyChange(m.getConvertedMillis(), m.getConverting()));
     }
 }

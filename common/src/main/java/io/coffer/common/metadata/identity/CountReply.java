@@ -3,7 +3,7 @@ package io.coffer.common.metadata.identity;
 import io.coffer.common.metadata.Reply;
 import io.coffer.proto.metadata.ReplyMessages;
 
-/** A number of entities. */
+/** A number of entities, or of runs. */
 public record CountReply(long count) implements Reply {
     @Override
     public void writeTo(ReplyMessages.Reply.Builder envelope) {

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param seal the extent's seal; an encrypted extent is longer than its data, because tags follow them
  * @param standsInFor for a temporarily replicated extent, the kind of volume to encode it into; otherwise null
  * @param plainLength for a compressed extent, its uncompressed length, to which {@code offset} and {@code length} refer; otherwise 0
+ * @param packing set if {@code extent} is a pack. The other lengths, the offset and the seal then describe the small extent that lies in it
  */
 public record ExtentSlice(
         ExtentId extent,
@@ -31,7 +32,8 @@ public record ExtentSlice(
         long length,
         Seal seal,
         @Nullable VolumeKind standsInFor,
-        long plainLength) {
+        long plainLength,
+        @Nullable Packing packing) {
     public ExtentSlice {
         if (plainLength < 0 || plainLength > ChunkDescriptor.MAX_LENGTH) {
             throw new IllegalArgumentException("a compressed extent of " + plainLength + " bytes");
@@ -45,7 +47,7 @@ public record ExtentSlice(
     /** Creates a slice of an extent that is neither temporarily replicated nor compressed. */
     public ExtentSlice(
             ExtentId extent, VolumeId volume, GroupId owner, long extentLength, long offset, long length, Seal seal) {
-        this(extent, volume, owner, extentLength, offset, length, seal, null, 0);
+        this(extent, volume, owner, extentLength, offset, length, seal, null, 0, null);
     }
 
     /** Bytes that aren't encrypted. */
@@ -54,22 +56,61 @@ public record ExtentSlice(
     }
 
     public ExtentSlice withSeal(Seal now) {
-        return new ExtentSlice(extent, volume, owner, extentLength, offset, length, now, standsInFor, plainLength);
+        return new ExtentSlice(
+                extent, volume, owner, extentLength, offset, length, now, standsInFor, plainLength, packing);
     }
 
     /** The same bytes, marked as copies that are to be coded into a volume of this kind. */
     public ExtentSlice asStandInFor(VolumeKind kind) {
-        return new ExtentSlice(extent, volume, owner, extentLength, offset, length, seal, kind, plainLength);
+        return new ExtentSlice(extent, volume, owner, extentLength, offset, length, seal, kind, plainLength, packing);
     }
 
     /** Returns the same bytes in the coded extent that has replaced this temporarily replicated one. */
     public ExtentSlice codedAs(ExtentId coded, VolumeId codedVolume) {
-        return new ExtentSlice(coded, codedVolume, owner, extentLength, offset, length, seal, null, plainLength);
+        return new ExtentSlice(
+                coded, codedVolume, owner, extentLength, offset, length, seal, null, plainLength, packing);
     }
 
     /** All plain bytes of this extent, which holds so many of them in compressed form. */
     public ExtentSlice asCompressed(long plainBytes) {
-        return new ExtentSlice(extent, volume, owner, extentLength, 0, plainBytes, seal, standsInFor, plainBytes);
+        return new ExtentSlice(
+                extent, volume, owner, extentLength, 0, plainBytes, seal, standsInFor, plainBytes, packing);
+    }
+
+    /** The same bytes in another place, which {@code successor} covers as {@link #stored} does. */
+    public ExtentSlice movedTo(ExtentSlice successor) {
+        return new ExtentSlice(
+                successor.extent,
+                successor.volume,
+                owner,
+                extentLength,
+                offset,
+                length,
+                seal,
+                null,
+                plainLength,
+                successor.packing);
+    }
+
+    /** All bytes of the extent as they are stored, without regard to encryption and compression. It is equal for all slices of an extent. */
+    public ExtentSlice stored() {
+        return new ExtentSlice(
+                extent, volume, owner, extentLength, 0, extentLength, Seal.NONE, standsInFor, 0, packing);
+    }
+
+    /** The length of the extent on the disks, which for packed bytes is the whole pack. */
+    public long lengthOnDisks() {
+        return packing == null ? extentLength : packing.packLength();
+    }
+
+    /** The position of the stored bytes in the extent on the disks. */
+    public int packStart() {
+        return packing == null ? 0 : packing.start();
+    }
+
+    /** Identifies the stored bytes together with their length. It stays the same when they are coded, converted or packed. */
+    public long origin() {
+        return packing == null ? extent.low() : packing.origin();
     }
 
     public boolean isCompressed() {
@@ -79,7 +120,7 @@ public record ExtentSlice(
     /** The part of this slice that starts {@code skip} bytes in and has {@code take} bytes. */
     public ExtentSlice cut(long skip, long take) {
         return new ExtentSlice(
-                extent, volume, owner, extentLength, offset + skip, take, seal, standsInFor, plainLength);
+                extent, volume, owner, extentLength, offset + skip, take, seal, standsInFor, plainLength, packing);
     }
 
     public ValueMessages.ExtentSlice toMessage() {
@@ -98,6 +139,9 @@ public record ExtentSlice(
         if (standsInFor != null) {
             m.setStandsInFor(standsInFor.toString());
         }
+        if (packing != null) {
+            m.setPackLength(packing.packLength()).setPackStart(packing.start()).setPackOrigin(packing.origin());
+        }
         return m.build();
     }
 
@@ -111,6 +155,7 @@ public record ExtentSlice(
                 m.getLength() == 0 ? m.getExtentLength() : m.getLength(),
                 Seal.fromMessage(m.getSeal()),
                 m.getStandsInFor().isEmpty() ? null : VolumeKind.parse(m.getStandsInFor()),
-                m.getPlainLength());
+                m.getPlainLength(),
+                m.getPackLength() == 0 ? null : new Packing(m.getPackLength(), m.getPackStart(), m.getPackOrigin()));
     }
 }

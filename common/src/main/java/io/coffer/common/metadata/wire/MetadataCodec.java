@@ -65,6 +65,15 @@ import io.coffer.common.metadata.reclaim.ReclaimQuery;
 import io.coffer.common.metadata.reclaim.ReclaimReply;
 import io.coffer.common.metadata.reclaim.ReleasedReply;
 import io.coffer.common.metadata.reclaim.UsedVolumesReply;
+import io.coffer.common.metadata.rewrite.ConversionCommand;
+import io.coffer.common.metadata.rewrite.ConversionsReply;
+import io.coffer.common.metadata.rewrite.FindRuns;
+import io.coffer.common.metadata.rewrite.FoundRuns;
+import io.coffer.common.metadata.rewrite.ListConversions;
+import io.coffer.common.metadata.rewrite.ListRevisits;
+import io.coffer.common.metadata.rewrite.Revisit;
+import io.coffer.common.metadata.rewrite.RevisitsReply;
+import io.coffer.common.metadata.rewrite.RewriteCommand;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.common.metadata.standin.StandInsReply;
@@ -166,6 +175,11 @@ public final class MetadataCodec {
             case PUT_TENANT -> IdentityCommand.PutTenant.fromMessage(m.getPutTenant());
             case DELETE_TENANT -> IdentityCommand.DeleteTenant.fromMessage(m.getDeleteTenant());
             case SET_ACCOUNT_TENANT -> IdentityCommand.SetAccountTenant.fromMessage(m.getSetAccountTenant());
+            case CONVERT_BUCKET -> ConversionCommand.ConvertBucket.fromMessage(m.getConvertBucket());
+            case NOTE_CONVERSION -> ConversionCommand.NoteConversion.fromMessage(m.getNoteConversion());
+            case REPLACE_RUNS -> RewriteCommand.ReplaceRuns.fromMessage(m.getReplaceRuns());
+            case QUEUE_REVISIT -> RewriteCommand.QueueRevisit.fromMessage(m.getQueueRevisit());
+            case FINISH_REVISIT -> new RewriteCommand.FinishRevisit(Revisit.fromMessage(m.getFinishRevisit()));
             case COMMAND_NOT_SET -> throw new IllegalArgumentException("an unknown or empty command");
         };
     }
@@ -221,6 +235,10 @@ public final class MetadataCodec {
             case PAGE_ACCOUNTS -> IdentityQuery.PageAccounts.fromMessage(m.getPageAccounts());
             case GET_TENANT -> IdentityQuery.GetTenant.fromMessage(m.getGetTenant());
             case LIST_TENANTS -> IdentityQuery.ListTenants.fromMessage(m.getListTenants());
+            case LIST_CONVERSIONS -> ListConversions.fromMessage(m.getListConversions());
+            case GET_BUCKET_BY_ID -> BucketQuery.GetBucketById.fromMessage(m.getGetBucketById());
+            case FIND_RUNS -> FindRuns.fromMessage(m.getFindRuns());
+            case LIST_REVISITS -> ListRevisits.fromMessage(m.getListRevisits());
             case QUERY_NOT_SET -> throw new IllegalArgumentException("an unknown or empty query");
         };
     }
@@ -279,6 +297,9 @@ public final class MetadataCodec {
             case IDENTITY_CHANGES -> IdentityChangesReply.fromMessage(m.getIdentityChanges());
             case KEYS -> KeysReply.fromMessage(m.getKeys());
             case TENANTS -> TenantsReply.fromMessage(m.getTenants());
+            case CONVERSIONS -> ConversionsReply.fromMessage(m.getConversions());
+            case FOUND_RUNS -> FoundRuns.fromMessage(m.getFoundRuns());
+            case REVISITS -> RevisitsReply.fromMessage(m.getRevisits());
             case REPLY_NOT_SET -> throw new IllegalArgumentException("an unknown or empty reply");
         };
     }

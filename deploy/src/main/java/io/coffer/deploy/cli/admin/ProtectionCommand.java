@@ -136,4 +136,39 @@ final class ProtectionCommand extends Noun {
         }
         return 0;
     }
+
+    @Command(
+            name = "convert",
+            description = "Give a bucket another policy. New data follow it at once, and old data in the background.",
+            mixinStandardHelpOptions = true)
+    int convert(
+            @Parameters(paramLabel = "BUCKET", description = "The bucket's name, or TENANT:NAME.") String bucket,
+            @Parameters(paramLabel = "POLICY", description = "A policy, or a scheme such as ec-4+2.") String policy)
+            throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            admin.print(client.post(Map.of("policy", policy), "buckets", bucket, "convert"));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "conversions",
+            description = "Show the progress of the conversions of buckets.",
+            mixinStandardHelpOptions = true)
+    int conversions() throws AdminFailure {
+        try (AdminClient client = admin.client()) {
+            admin.print(
+                    client.list(Map.of(), PROTECTION, "conversions"),
+                    List.of(
+                            "bucket",
+                            "policy",
+                            "state",
+                            "scannedBytes",
+                            "totalBytes",
+                            "rewrittenBytes",
+                            "begun",
+                            "problem"));
+        }
+        return 0;
+    }
 }

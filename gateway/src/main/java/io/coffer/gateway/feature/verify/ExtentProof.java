@@ -39,7 +39,7 @@ final class ExtentProof {
         this.volume = volume;
         this.extent = slice.extent();
         this.quick = quick;
-        this.agreement = new CellComparison(volume.scheme(), slice.extentLength());
+        this.agreement = new CellComparison(volume.scheme(), slice.lengthOnDisks());
         for (int index = 0; index < volume.members().size(); index++) {
             slots.add(new SlotReader(disks, volume, extent, index, quick));
         }

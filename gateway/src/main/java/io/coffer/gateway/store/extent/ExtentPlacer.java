@@ -218,9 +218,14 @@ public final class ExtentPlacer {
     }
 
     /** The next volume of a kind all of whose members have everything and take writes. */
-    Optional<Volume> chooseHealthy(VolumeKind kind) throws RequestException {
+    Optional<Volume> chooseHealthy(VolumeKind kind, Predicate<Volume> isSuitable) throws RequestException {
         Predicate<Volume> inRepair = volume -> !volume.members().stream().allMatch(Member::isCurrent);
-        return choose(kind.toString(), inRepair, places.health()::avoidWrites, true, turns.getAndIncrement());
+        return choose(
+                kind.toString(),
+                inRepair.or(isSuitable.negate()),
+                places.health()::avoidWrites,
+                true,
+                turns.getAndIncrement());
     }
 
     /** Whether there is a volume all of whose members take writes. */
@@ -242,7 +247,11 @@ public final class ExtentPlacer {
         return current.choose(new VolumePlacement.Request(policy, refused, avoided, wholeOnly), turn, clock.millis());
     }
 
-    /** Returns a new id for the coded extent that replaces a temporarily replicated one. */
+    ExtentId newId() {
+        return ExtentId.create(clock.millis(), random.get());
+    }
+
+    /** Returns a new id for a copy that replaces an extent. */
     ExtentId successor(ExtentId standIn) {
         return standIn.successor(clock.millis(), random.get());
     }

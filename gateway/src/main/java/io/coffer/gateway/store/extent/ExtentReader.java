@@ -53,7 +53,8 @@ public final class ExtentReader {
         }
         while (volume != null) {
             try {
-                return read(inVolume(volume, range), order(map, volume, turns.getAndIncrement()), slice.extentLength());
+                return read(
+                        inVolume(volume, range), order(map, volume, turns.getAndIncrement()), slice.lengthOnDisks());
             } catch (ChunkException e) {
                 // Whatever the reason: members may have moved since this map.
                 map = refreshed ? places.maps().get() : places.maps().refresh();
@@ -110,7 +111,7 @@ public final class ExtentReader {
                     : codes.readCached(
                             inVolume(volume, range),
                             order(map, volume, 0),
-                            range.of().extentLength(),
+                            range.of().lengthOnDisks(),
                             target);
             return filled ? buffer : null;
         } finally {
@@ -161,7 +162,7 @@ public final class ExtentReader {
     }
 
     private static ChunkRange inVolume(Volume volume, ExtentRange range) {
-        return new ChunkRange(volume, range.of().extent(), range.position(), range.length());
+        return new ChunkRange(volume, range.of().extent(), range.of().packStart() + range.position(), range.length());
     }
 
     private List<ReadOrder.Copy> order(ClusterMap map, Volume volume, long turn) {

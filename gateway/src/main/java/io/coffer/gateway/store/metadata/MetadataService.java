@@ -82,6 +82,8 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     private final LongAdder unanswered =
             metrics.counter("coffer.metadata.calls.given.up", "Calls to metadata groups that were given up");
 
+    private final LongAdder routedCalls = new LongAdder();
+
     /** The last cluster version seen. It never decreases. */
     private volatile int version = KnownVersions.FIRST;
 
@@ -220,8 +222,17 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
         return silent;
     }
 
+    /** The number of calls about single keys so far. It rises while this gateway serves clients. */
+    public long routedCalls() {
+        return routedCalls.sum();
+    }
+
     public static PartitionRef ref(Bucket bucket, Partition partition) {
-        return new PartitionRef(bucket.id(), partition.id(), partition.epoch());
+        return new PartitionRef(
+                bucket.id(),
+                partition.id(),
+                partition.epoch(),
+                bucket.policyChange().millis());
     }
 
     /** The partition that holds a key. */
@@ -241,6 +252,7 @@ public final class MetadataService implements SystemGroupCalls<RequestException>
     }
 
     private <R> R routed(Bucket bucket, String key, PartitionCall<R> call) throws RefusedException, RequestException {
+        routedCalls.increment();
         Bucket current = bucket;
         for (int attempt = 0; ; attempt++) {
             try {

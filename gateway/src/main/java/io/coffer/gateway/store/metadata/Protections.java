@@ -3,7 +3,9 @@ package io.coffer.gateway.store.metadata;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.PolicyNames;
 import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.metadata.RefusedException;
@@ -82,6 +84,19 @@ public final class Protections {
         boolean isInUse =
                 map.policies().containsKey(policy.name()) || policy.name().equals(configured);
         return isInUse ? Optional.empty() : lacks(map, policy);
+    }
+
+    /** Says why only the root account may choose a policy: it is a scheme that is weaker than the configured one and not in use. Empty if any account may. */
+    public Optional<String> reservedForRoot(String policy) throws RequestException {
+        boolean isReserved = PolicyNames.isLikeScheme(policy)
+                && ProtectionScheme.parse(policy).losses()
+                        < ProtectionScheme.parse(configured).losses()
+                && !currentMap().policies().containsKey(policy);
+        return isReserved
+                ? Optional.of(
+                        "%s survives fewer losses than %s, which the store is configured with. Ask the operator to define a policy for it."
+                                .formatted(policy, configured))
+                : Optional.empty();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.coffer.gateway.store.object;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.AccountId;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
@@ -18,6 +19,9 @@ import io.coffer.common.metadata.bucket.PartitionCommand;
 import io.coffer.common.metadata.bucket.PartitionSettings;
 import io.coffer.common.metadata.bucket.Purge;
 import io.coffer.common.metadata.bucket.UsageReply;
+import io.coffer.common.metadata.rewrite.Conversion;
+import io.coffer.common.metadata.rewrite.ConversionCommand;
+import io.coffer.common.metadata.rewrite.ListConversions;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.metadata.BucketCache;
@@ -111,6 +115,22 @@ public final class BucketService {
         } catch (RefusedException e) {
             throw Refusals.toS3(e);
         }
+    }
+
+    /** Gives a bucket a protection policy. New data follow it when this returns, and a background job converts the others. */
+    public Bucket convert(Bucket bucket, String policy) throws RefusedException, RequestException {
+        Bucket changed = metadata.submit(new ConversionCommand.ConvertBucket(bucket.id(), policy))
+                .bucket();
+        buckets.put(changed);
+        settle(changed);
+        return changed;
+    }
+
+    /** The last conversion of each bucket, with the unfinished ones first. */
+    public List<Conversion> conversions(boolean unfinished) throws RefusedException, RequestException {
+        return metadata.hasReached(KnownVersions.DISK_FAULTS)
+                ? metadata.query(new ListConversions(unfinished)).conversions()
+                : List.of();
     }
 
     /** The purges of buckets, with those in progress first. */

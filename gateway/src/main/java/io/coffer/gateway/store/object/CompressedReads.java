@@ -1,6 +1,5 @@
 package io.coffer.gateway.store.object;
 
-import io.coffer.common.id.ExtentId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
 import io.coffer.common.metadata.object.ExtentSlice;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * piece to the next, so a client that pauses holds no more memory than with other objects. Used by one thread.
  */
 final class CompressedReads {
-    private @Nullable ExtentId current;
+    private @Nullable ExtentSlice current;
     private @Nullable BlockTable table;
 
     /** Reads and decrypts a range of an extent. */
@@ -30,18 +29,17 @@ final class CompressedReads {
     /** The table and all blocks of a compressed slice's extent, as a slice that is read and decrypted like any other. */
     static ExtentSlice stored(ExtentSlice slice) {
         long length = slice.seal().isNone() ? slice.extentLength() : SealedLayout.openLength(slice.extentLength());
-        return new ExtentSlice(
-                slice.extent(), slice.volume(), slice.owner(), slice.extentLength(), 0, length, slice.seal());
+        return slice.stored().cut(0, length).withSeal(slice.seal());
     }
 
     /** A buffer with up to {@code most} plain bytes from {@code offset} inside the slice on. */
     PooledBuffer read(ExtentSlice slice, long offset, int most, Source source) throws RequestException, IOException {
         ExtentSlice stored = stored(slice);
         BlockTable blocks = table;
-        if (blocks == null || !slice.extent().equals(current)) {
+        if (blocks == null || !stored.equals(current)) {
             blocks = readTable(slice, source);
             table = blocks;
-            current = slice.extent();
+            current = stored;
         }
         BlockTable.Span span = spanAt(blocks, slice, offset, most);
         PooledBuffer buffer = source.read(stored, span.storedStart(), span.storedLength());
@@ -92,7 +90,7 @@ final class CompressedReads {
     boolean plan(ExtentSlice slice, long offset, boolean hasTags, List<ExtentRange> ranges, int count) {
         ExtentSlice stored = stored(slice);
         BlockTable blocks = table;
-        if (blocks == null || !slice.extent().equals(current)) {
+        if (blocks == null || !stored.equals(current)) {
             int tableLength = BlockTable.length(slice.plainLength());
             // An extent without a table is a single block, which is read as a whole.
             long length = tableLength == 0 ? stored.length() : tableLength;

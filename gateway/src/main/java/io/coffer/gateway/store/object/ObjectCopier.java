@@ -47,7 +47,10 @@ final class ObjectCopier {
         Partition to = MetadataService.partitionOf(target, key);
         return from.group().equals(to.group())
                 && encryption.mayShare(source.version())
-                && writer.policyOf(source.bucket()).equals(writer.policyOf(target));
+                && writer.policyOf(source.bucket()).equals(writer.policyOf(target))
+                // The source may still have an earlier layout, and its conversion covers only its own bucket.
+                && (!source.bucket().policyChange().converting()
+                        || source.bucket().id().equals(target.id()));
     }
 
     /** The whole source, written anew also where it could be shared: what lies in very many pieces lies in few then. */

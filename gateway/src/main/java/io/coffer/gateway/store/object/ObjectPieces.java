@@ -70,11 +70,9 @@ final class ObjectPieces implements AutoCloseable {
         try {
             piece = read(run);
         } catch (IOException e) {
-            // During a long download a stand-in may have been coded, and its copies deleted.
-            if (!(run instanceof DataRun.ExtentRun(ExtentSlice slice)) || slice.standsInFor() == null) {
+            if (!(run instanceof DataRun.ExtentRun(ExtentSlice slice)) || !hasMoved(slice)) {
                 throw e;
             }
-            askForRuns();
             run = runs.getFirst();
             piece = read(run);
         }
@@ -86,6 +84,17 @@ final class ObjectPieces implements AutoCloseable {
             inRun = 0;
         }
         return piece;
+    }
+
+    /** During a long download an extent may have been coded, converted or packed, and then deleted. */
+    private boolean hasMoved(ExtentSlice slice) throws RequestException {
+        try {
+            askForRuns();
+        } catch (IOException e) {
+            return false;
+        }
+        return runs.getFirst() instanceof DataRun.ExtentRun(ExtentSlice now)
+                && !now.extent().equals(slice.extent());
     }
 
     private Piece read(DataRun run) throws RequestException, IOException {

@@ -11,6 +11,7 @@ import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.store.compression.Compressor;
 import io.coffer.gateway.store.extent.ChunkPlaces;
+import io.coffer.gateway.store.extent.ExtentCopier;
 import io.coffer.gateway.store.extent.ExtentPlacer;
 import io.coffer.gateway.store.extent.ExtentReader;
 import io.coffer.gateway.store.extent.StandInCoder;
@@ -129,6 +130,11 @@ public final class ObjectWriter {
     /** A coder of stand-ins that shares this writer's memory and what it knows of the members. */
     public StandInCoder standInCoder(MetadataService metadata) {
         return new StandInCoder(metadata, placer, reader);
+    }
+
+    /** A copier of extents that shares this writer's memory and what it knows of the members. */
+    public ExtentCopier extentCopier() {
+        return new ExtentCopier(placer, reader);
     }
 
     /** The protection policy under which a bucket's bytes are stored. */

@@ -11,6 +11,7 @@ import io.coffer.gateway.access.auth.Secret;
 import io.coffer.gateway.access.browser.SignedIn;
 import io.coffer.gateway.access.identity.Sessions;
 import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.iam.query.QueryClient.Key;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.sender.Identity;
@@ -180,6 +181,8 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FO        DELETE protection/policies/replica-2
             FOR       GET protection/policies/replica-3/plan
             FOR       POST protection/plan {}
+            FO        POST buckets/lab-data/convert {'policy':'replica-3'}
+            FOR       GET protection/conversions
             FOR       GET protection/default
             FO        PUT protection/default {'policy':'replica-3','account':'lab'}
             FO        DELETE protection/default?account=lab

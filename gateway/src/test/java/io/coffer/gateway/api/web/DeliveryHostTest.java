@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
@@ -345,8 +346,8 @@ final class DeliveryHostTest extends DeliveryFixture {
         long both = other.metrics().value("coffer.cache.memory.bytes");
 
         Scheduler scheduler = new Scheduler(Ticker.SYSTEM, WallClock.SYSTEM);
-        try (AutoCloseable following =
-                other.startJobs(scheduler, new NodeId(new UUID(1, 1)), new CrashableFileSystem())) {
+        try (AutoCloseable following = other.startJobs(
+                scheduler, new NodeId(new UUID(1, 1)), new CrashableFileSystem(), Duration.ofHours(1))) {
             call("POST buckets/media/delivery/purge {'prefix':'a/'}");
             Awaitility.await().until(() -> other.metrics().value("coffer.cache.memory.bytes") == both / 2);
         }

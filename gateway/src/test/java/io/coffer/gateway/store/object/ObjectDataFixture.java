@@ -26,7 +26,6 @@ import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.ObjectVersion;
 import io.coffer.common.metadata.object.Payload;
 import io.coffer.common.time.ManualTime;
-import io.coffer.common.time.WallClock;
 import io.coffer.gateway.core.error.RequestException;
 import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
@@ -46,6 +45,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,13 +65,16 @@ abstract class ObjectDataFixture {
     final Random random = new Random(7);
     final MemoryChunkStore store = new MemoryChunkStore();
 
+    /** How far the clock of the metadata is ahead. */
+    volatile Duration ahead = Duration.ZERO;
+
     @AutoClose
-    final MemoryMetadata group = new MemoryMetadata(WallClock.SYSTEM);
+    final MemoryMetadata group = new MemoryMetadata(() -> System.currentTimeMillis() + ahead.toMillis());
 
     final List<String> repairs = new ArrayList<>();
     final BufferPool buffers = BufferPool.tracing(BufferPool.DEFAULT_BUFFER_BYTES, 4);
     final MetadataService metadata =
-            new MetadataService(group, InstantSource.system(), () -> random, Duration.ofSeconds(1));
+            new MetadataService(group, () -> Instant.now().plus(ahead), () -> random, Duration.ofSeconds(1));
     final ClusterMapCache maps = new ClusterMapCache(metadata, InstantSource.system());
     final ManualTime time = new ManualTime(1);
     final MemberHealth health = new MemberHealth(time);

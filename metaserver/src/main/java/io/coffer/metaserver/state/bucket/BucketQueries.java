@@ -30,6 +30,8 @@ public final class BucketQueries {
         return switch (query) {
             case BucketQuery.GetDefaultPolicies() -> ProtectionRules.defaults(reader);
             case BucketQuery.GetBucket q -> bucket(reader, q);
+            case BucketQuery.GetBucketById q ->
+                new BucketReply(BucketRules.require(reader, q.bucket()).bucket());
             case BucketQuery.ListBuckets q -> buckets(reader, q);
             case BucketQuery.ListPurges() -> purges(reader);
             case BucketQuery.GetBucketDocument q -> bucketDocument(reader, q);
@@ -118,7 +120,7 @@ public final class BucketQueries {
                     continue;
                 }
                 String name =
-                        reader.get(BucketRows.BUCKET_INDEX, BucketRows.bucketById(BucketRows.purgedBucket(rows.key())));
+                        reader.get(BucketRows.BUCKET_INDEX, BucketRows.bucketById(BucketRows.bucketOfRow(rows.key())));
                 StoredBucket bucket =
                         name == null ? null : reader.get(BucketRows.BUCKETS, BucketRows.bucketByName(name));
                 if (bucket != null) {

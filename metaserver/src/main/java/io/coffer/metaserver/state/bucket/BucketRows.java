@@ -5,10 +5,12 @@ import io.coffer.common.id.AccountId;
 import io.coffer.common.id.BucketId;
 import io.coffer.common.metadata.bucket.BucketDocumentReply;
 import io.coffer.common.metadata.bucket.DocumentKind;
+import io.coffer.common.metadata.rewrite.ConversionProgress;
 import io.coffer.metaserver.store.Family;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.ScalarRows;
 import io.coffer.metaserver.store.Table;
+import io.coffer.proto.metadata.RewriteMessages;
 import io.coffer.proto.metadata.RowMessages;
 import java.nio.ByteBuffer;
 
@@ -38,7 +40,19 @@ public final class BucketRows {
     public static final Table<Usage> COUNTERS =
             Table.ofMessages(Family.COUNTERS, RowMessages.CountersRow.parser(), Usage::toRow, Usage::fromRow);
 
+    /** By bucket: the progress of its last conversion. */
+    public static final Table<ConversionProgress> CONVERSIONS = Table.ofMessages(
+            Family.BUCKETS,
+            RewriteMessages.ConversionProgress.parser(),
+            ConversionProgress::toMessage,
+            ConversionProgress::fromMessage);
+
     private BucketRows() {}
+
+    /** A row of {@link Family#BUCKETS}: all of them begin with {@link Keys#letter} c. */
+    public static byte[] conversion(BucketId bucket) {
+        return bucketRow('c', bucket);
+    }
 
     public static byte[] bucketByName(String foldedName) {
         return Keys.utf8("b" + foldedName);
@@ -53,8 +67,8 @@ public final class BucketRows {
         return bucketRow('p', bucket);
     }
 
-    /** The bucket of a purge's row. */
-    public static BucketId purgedBucket(byte[] row) {
+    /** The bucket of the row of a purge or a conversion. */
+    public static BucketId bucketOfRow(byte[] row) {
         return new BucketId(ByteBuffer.wrap(row).getLong(1));
     }
 

@@ -17,6 +17,7 @@ import io.coffer.common.metadata.bucket.BucketCommand.FinishBucketDeletion;
 import io.coffer.common.metadata.bucket.BucketName;
 import io.coffer.common.metadata.bucket.BucketReply;
 import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PolicyChange;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.account.AccountRules;
@@ -24,6 +25,7 @@ import io.coffer.metaserver.state.account.StoredAccount;
 import io.coffer.metaserver.state.cluster.Allocators;
 import io.coffer.metaserver.state.cluster.ClusterRows;
 import io.coffer.metaserver.store.Keys;
+import io.coffer.metaserver.store.Reader;
 import io.coffer.metaserver.store.Rows;
 import io.coffer.metaserver.store.Transaction;
 import java.util.List;
@@ -193,6 +195,9 @@ public final class BucketRules {
         }
         BucketSettingRules.deleteAll(tx, bucket);
         tx.delete(BucketRows.PURGES, BucketRows.purge(bucket.id()));
+        if (!bucket.policyChange().equals(PolicyChange.NONE)) {
+            tx.delete(BucketRows.CONVERSIONS, BucketRows.conversion(bucket.id()));
+        }
         tx.delete(BucketRows.BUCKETS, BucketRows.bucketByName(stored.foldedName()));
         tx.delete(BucketRows.BUCKET_INDEX, BucketRows.bucketById(bucket.id()));
         tx.delete(BucketRows.BUCKET_INDEX, BucketRows.bucketOf(bucket.owner(), stored.foldedName()));
@@ -204,7 +209,7 @@ public final class BucketRules {
         tx.put(BucketRows.BUCKETS, BucketRows.bucketByName(bucket.foldedName()), bucket);
     }
 
-    static StoredBucket require(Transaction tx, BucketId id) throws RefusedException {
+    static StoredBucket require(Reader tx, BucketId id) throws RefusedException {
         StoredBucket stored = find(tx, id);
         if (stored == null) {
             throw new RefusedException(Refusal.NO_SUCH_BUCKET);
@@ -212,7 +217,7 @@ public final class BucketRules {
         return stored;
     }
 
-    private static @Nullable StoredBucket find(Transaction tx, BucketId id) {
+    private static @Nullable StoredBucket find(Reader tx, BucketId id) {
         String foldedName = tx.get(BucketRows.BUCKET_INDEX, BucketRows.bucketById(id));
         return foldedName == null ? null : tx.get(BucketRows.BUCKETS, BucketRows.bucketByName(foldedName));
     }

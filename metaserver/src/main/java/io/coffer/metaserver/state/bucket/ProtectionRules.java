@@ -115,7 +115,7 @@ public final class ProtectionRules {
     }
 
     /** A built-in policy enters the cluster map when it is first named. */
-    private static void use(Transaction tx, String name) throws RefusedException {
+    static void use(Transaction tx, String name) throws RefusedException {
         ProtectionPolicy policy = find(tx, name).orElseThrow(() -> new RefusedException(Refusal.NO_SUCH_POLICY, name));
         MapRows.put(tx, ClusterRows.POLICIES, ClusterRows.policy(name), policy);
     }

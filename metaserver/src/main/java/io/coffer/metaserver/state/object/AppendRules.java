@@ -15,6 +15,7 @@ import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.store.Transaction;
 import java.nio.ByteBuffer;
@@ -53,6 +54,7 @@ final class AppendRules {
         }
         // Of a payload of its own a command never makes anything but runs.
         Content.Runs added = (Content.Runs) contents.take(scope, c.payload(), c.size(), false);
+        Revisits.noteWrite(scope, c.partition(), c.key(), c.payload());
         StoredVersion version = current == null ? first(scope, c, added) : longer(scope, c, current, added);
         versions.add(version);
         return new CompleteReply(

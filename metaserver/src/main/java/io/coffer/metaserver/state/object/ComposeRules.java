@@ -13,6 +13,7 @@ import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ final class ComposeRules {
         Sum sum = new Sum();
         for (ComposeSource source : c.sources()) {
             sum.add(find(scope, source), c.attributes().encryption());
+            Revisits.noteMove(scope, source.key(), c.key());
         }
         StoredVersion version = new StoredVersion(
                 stamp.tick(),

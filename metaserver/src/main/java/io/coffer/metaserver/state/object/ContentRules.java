@@ -20,6 +20,7 @@ import io.coffer.metaserver.state.content.Forwards;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.state.content.Retired;
+import io.coffer.metaserver.state.content.RewriteRows;
 import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.state.content.StandInQueue;
 import io.coffer.metaserver.state.content.StoredAssembly;
@@ -112,6 +113,7 @@ public final class ContentRules {
             }
             scope.tx().put(ContentRows.EXTENTS, row, new StoredExtent(slice.volume(), slice.extentLength(), 1, 0));
             StandInQueue.add(scope.tx(), slice);
+            RewriteRows.countExtent(scope.tx(), scope.bucket(), slice);
             runs.add(new StoredRun.InExtent(slice));
         }
         return runs.isEmpty() ? Content.EMPTY : new Content.Runs(runs);
@@ -145,7 +147,7 @@ public final class ContentRules {
     }
 
     /** All of it once more. */
-    static Content share(PartitionScope scope, Content content) throws RefusedException {
+    public static Content share(PartitionScope scope, Content content) throws RefusedException {
         switch (content) {
             case Content.Assembly assembly -> countAssembly(scope.tx(), assembly.upload(), 1);
             case Content.Chain chain -> ChainRules.count(scope.tx(), chain, 1);
@@ -166,7 +168,7 @@ public final class ContentRules {
                     switch (run) {
                         case DataRun.InlineRun inline -> putInline(scope, inline);
                         case DataRun.ExtentRun extent -> {
-                            reference(scope.tx(), extent.slice().extent());
+                            reference(scope.tx(), extent.slice());
                             yield new StoredRun.InExtent(extent.slice());
                         }
                     });
@@ -174,12 +176,14 @@ public final class ContentRules {
         return new Content.Runs(runs);
     }
 
-    private static void reference(Transaction tx, ExtentId id) {
+    /** Counts one more run in an extent that is in use. */
+    public static void reference(Transaction tx, ExtentSlice slice) {
+        ExtentId id = slice.extent();
         StoredExtent extent = requireExtent(tx, id);
         if (extent.references() == 0) {
             throw new InvariantViolation("extent " + id + " is being reclaimed and still used");
         }
-        tx.put(ContentRows.EXTENTS, ContentRows.extent(id), extent.withReferences(extent.references() + 1, 0));
+        tx.put(ContentRows.EXTENTS, ContentRows.extent(id), extent.plusRun(slice, 1));
     }
 
     /** The row of an extent that something refers to. */
@@ -226,8 +230,21 @@ public final class ContentRules {
     }
 
     private static void retire(PartitionScope scope, long id, Retired retired, long dueMillis) {
-        scope.tx().put(ContentRows.RETIRED, Keys.number(id), retired);
-        ReclaimQueue.add(scope.tx(), new ReleaseTask.RetiredContent(id), dueMillis);
+        retire(scope.tx(), id, retired, dueMillis);
+    }
+
+    /** Gives up content that other content with the same bytes has replaced. It stays for the downloads that are in progress. */
+    public static void retireReplaced(Transaction tx, Stamp stamp, Content content) {
+        retire(
+                tx,
+                stamp.tick(),
+                new Retired(null, "", content),
+                stamp.nowMillis() + StateLimits.RETIRE_GRACE.toMillis());
+    }
+
+    private static void retire(Transaction tx, long id, Retired retired, long dueMillis) {
+        tx.put(ContentRows.RETIRED, Keys.number(id), retired);
+        ReclaimQueue.add(tx, new ReleaseTask.RetiredContent(id), dueMillis);
     }
 
     private static void deleteInline(Transaction tx, Content content) {
@@ -254,7 +271,11 @@ public final class ContentRules {
         ExtentId id = Forwards.release(tx, stored);
         StoredExtent extent = requireExtent(tx, id);
         if (extent.references() != 1) {
-            tx.put(ContentRows.EXTENTS, ContentRows.extent(id), extent.withReferences(extent.references() - 1, 0));
+            StoredExtent left = extent.plusRun(stored, -1);
+            tx.put(ContentRows.EXTENTS, ContentRows.extent(id), left);
+            if (left.packedBy() != null && 2 * left.liveBytes() < left.length()) {
+                RewriteRows.countChange(tx, left.packedBy());
+            }
             return;
         }
         ReclaimQueue.add(tx, self, id, extent, nowMillis);

@@ -3,6 +3,7 @@ package io.coffer.metaserver.state.object;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.state.content.SealFences;
 import io.coffer.metaserver.store.Keys;
 import io.coffer.metaserver.store.Transaction;
@@ -172,6 +173,7 @@ public final class KeyVersions {
         }
         deleteOther(newest);
         SealFences.moved(tx, newest.content());
+        Revisits.noteMove(scope, key, key);
         tx.put(ObjectRows.OBJECTS, reader.objectRow(), newest);
         scope.count(usage -> usage.plusCurrent(1));
     }

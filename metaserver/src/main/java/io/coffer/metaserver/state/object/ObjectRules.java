@@ -10,6 +10,7 @@ import io.coffer.common.metadata.object.PutReply;
 import io.coffer.common.metadata.object.StoredChecksum;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentReader;
 import io.coffer.metaserver.store.Transaction;
@@ -46,6 +47,7 @@ public final class ObjectRules {
         Conditions.check(c.condition(), versions.current());
         // The source may be what is replaced: it is referenced before that is given up.
         Content content = contents.take(scope, c.payload(), c.size(), true);
+        Revisits.noteWrite(scope, c.partition(), c.key(), c.payload());
         int parts = content instanceof Content.Assembly assembly
                 ? ContentReader.assembly(tx, assembly.upload()).layout().count()
                 : 0;

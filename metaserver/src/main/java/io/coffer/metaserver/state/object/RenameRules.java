@@ -11,6 +11,7 @@ import io.coffer.common.metadata.object.VersionLock;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.store.Transaction;
@@ -79,6 +80,7 @@ final class RenameRules {
                 LockRules.ofNew(scope, source.attributes().withLock(VersionLock.NONE)),
                 ContentRules.share(scope, source.content()));
         targets.add(version);
+        Revisits.noteMove(scope, c.source(), c.key());
         DeleteRules.deleteCurrent(scope, c.source(), versioning, c.owner(), false);
         return new PutReply(version.id(), version.nullVersion(), version.modifiedMillis());
     }

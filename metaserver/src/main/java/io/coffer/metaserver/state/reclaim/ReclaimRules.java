@@ -22,6 +22,7 @@ import io.coffer.metaserver.state.content.ReclaimQueue;
 import io.coffer.metaserver.state.content.ReclaimRows;
 import io.coffer.metaserver.state.content.ReleaseTask;
 import io.coffer.metaserver.state.content.Retired;
+import io.coffer.metaserver.state.content.RewriteRows;
 import io.coffer.metaserver.state.content.StoredExtent;
 import io.coffer.metaserver.state.content.StoredPart;
 import io.coffer.metaserver.state.content.StoredPiece;
@@ -70,6 +71,7 @@ public final class ReclaimRules {
                 throw new RefusedException(Refusal.INVALID_ARGUMENT, "extent " + id + " is in use");
             }
             tx.delete(ContentRows.EXTENTS, ContentRows.extent(id));
+            RewriteRows.forget(tx, id);
             tx.delete(ReclaimRows.DUE_EXTENTS, ReclaimRows.dueExtent(extent.dueMillis(), id));
         }
         ReclaimQueue.moveExtents(tx, stamp.nowMillis());

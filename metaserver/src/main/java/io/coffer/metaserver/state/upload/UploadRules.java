@@ -13,6 +13,7 @@ import io.coffer.common.metadata.upload.UploadCommand.PutPart;
 import io.coffer.metaserver.state.Stamp;
 import io.coffer.metaserver.state.StateLimits;
 import io.coffer.metaserver.state.bucket.PartitionScope;
+import io.coffer.metaserver.state.bucket.Revisits;
 import io.coffer.metaserver.state.cluster.ClusterVersionRules;
 import io.coffer.metaserver.state.content.Content;
 import io.coffer.metaserver.state.content.ContentRows;
@@ -95,6 +96,7 @@ public final class UploadRules {
         byte[] row = ContentRows.part(c.upload(), c.number());
         StoredPart replaced = tx.get(ContentRows.PARTS, row);
         Content content = contents.take(scope, c.payload(), c.size(), false);
+        Revisits.noteWrite(scope, c.partition(), c.key(), c.payload());
         StoredPart part = new StoredPart(c.etag(), c.size(), stamp.nowMillis(), c.checksum(), (Content.Runs) content);
         SealFences.moved(tx, content);
         tx.put(ContentRows.PARTS, row, part);

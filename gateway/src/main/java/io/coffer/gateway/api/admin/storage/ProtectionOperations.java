@@ -160,7 +160,7 @@ final class ProtectionOperations {
         requireVersion(KnownVersions.ERASURE_CODES, "protection policies");
     }
 
-    private void requireVersion(int version, String what) throws AdminException, RequestException {
+    void requireVersion(int version, String what) throws AdminException, RequestException {
         if (!metadata.hasReached(version)) {
             throw new AdminException(
                     409,
@@ -170,7 +170,7 @@ final class ProtectionOperations {
         }
     }
 
-    private void requirePossible(ClusterMap map, ProtectionPolicy policy) throws AdminException {
+    void requirePossible(ClusterMap map, ProtectionPolicy policy) throws AdminException {
         Optional<String> obstacle = protections.obstacle(map, policy);
         if (obstacle.isPresent()) {
             throw new AdminException(409, "ClusterTooSmall", "the cluster is too small: " + obstacle.get());

@@ -22,6 +22,7 @@ public final class StorageRoutes {
                         buckets(new BucketOperations(parts, reach)),
                         own(new OwnBuckets(parts), new BucketChoices(parts)),
                         new WebsiteRoutes(parts, reach).all(),
+                        new ConversionRoutes(parts, reach).all(),
                         protection(new ProtectionOperations(parts, reach), new PlanOperations(parts.protections())),
                         keyStore(new MasterKeyOperations(parts, reach)))
                 .flatMap(List::stream)

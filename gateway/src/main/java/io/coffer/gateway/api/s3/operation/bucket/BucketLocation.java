@@ -4,7 +4,6 @@ import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.PolicyNames;
 import io.coffer.common.cluster.ProtectionPolicy;
-import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Sites;
 import io.coffer.gateway.core.error.RequestError;
 import io.coffer.gateway.core.error.RequestException;
@@ -115,14 +114,9 @@ record BucketLocation(String region, String policy) {
      * the root account.
      */
     void requireOffered(Protections protections) throws RequestException {
-        if (PolicyNames.isLikeScheme(policy)
-                && ProtectionScheme.parse(policy).losses()
-                        < ProtectionScheme.parse(protections.configured()).losses()
-                && !protections.currentMap().policies().containsKey(policy)) {
-            throw new RequestException(
-                    RequestError.ACCESS_DENIED,
-                    "%s survives fewer losses than %s, which the store is configured with. Ask the operator to define a policy for it."
-                            .formatted(policy, protections.configured()));
+        Optional<String> reason = protections.reservedForRoot(policy);
+        if (reason.isPresent()) {
+            throw new RequestException(RequestError.ACCESS_DENIED, reason.get());
         }
     }
 

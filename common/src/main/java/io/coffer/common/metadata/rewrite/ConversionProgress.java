@@ -1,0 +1,55 @@
+package io.coffer.common.metadata.rewrite;
+
+import io.coffer.common.codec.Messages;
+import io.coffer.proto.metadata.RewriteMessages;
+import java.nio.ByteBuffer;
+
+/**
+ * The progress of a bucket's conversion to its new policy.
+ *
+ * @param partition the index of the partition that is being walked
+ * @param position where the walk continues in that partition; see {@link FindRuns}
+ * @param problem the reason why it does not advance; empty if there is none
+ */
+public record ConversionProgress(
+        Stage stage, int partition, ByteBuffer position, long scannedBytes, long rewrittenBytes, String problem) {
+    public static final ConversionProgress START =
+            new ConversionProgress(Stage.WALKING, 0, ByteBuffer.allocate(0), 0, 0, "");
+
+    /** A conversion passes through the stages in this order. */
+    public enum Stage {
+        WALKING,
+        /** Only the keys that are queued as a {@link Revisit} remain. */
+        REVISITING,
+        CONVERTED
+    }
+
+    public ConversionProgress {
+        position = position.asReadOnlyBuffer();
+    }
+
+    public ConversionProgress with(Stage next, String nextProblem) {
+        return new ConversionProgress(next, partition, position, scannedBytes, rewrittenBytes, nextProblem);
+    }
+
+    public RewriteMessages.ConversionProgress toMessage() {
+        return RewriteMessages.ConversionProgress.newBuilder()
+                .setStage(RewriteMessages.ConversionStage.valueOf(stage.name()))
+                .setPartition(partition)
+                .setPosition(Messages.wrap(position))
+                .setScannedBytes(scannedBytes)
+                .setRewrittenBytes(rewrittenBytes)
+                .setProblem(problem)
+                .build();
+    }
+
+    public static ConversionProgress fromMessage(RewriteMessages.ConversionProgress m) {
+        return new ConversionProgress(
+                Stage.valueOf(m.getStage().name()),
+                m.getPartition(),
+                m.getPosition().asReadOnlyByteBuffer(),
+                m.getScannedBytes(),
+                m.getRewrittenBytes(),
+                m.getProblem());
+    }
+}

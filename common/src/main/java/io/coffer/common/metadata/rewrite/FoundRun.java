@@ -1,0 +1,52 @@
+package io.coffer.common.metadata.rewrite;
+
+import io.coffer.common.codec.Messages;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.proto.metadata.RewriteMessages;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run of a version or of an upload's part.
+ *
+ * @param position names the row and the offset; only metaservers look inside
+ * @param modifiedMillis of the version or part
+ * @param stored all stored bytes of the extent or inline row that the run lies in
+ * @param successor an extent in use to which another run has already moved from the same bytes; null if there is none
+ * @param packLiveBytes if the run lies in a pack, the bytes of it that are in use
+ */
+public record FoundRun(
+        ByteBuffer position,
+        String key,
+        long modifiedMillis,
+        DataRun stored,
+        @Nullable ExtentSlice successor,
+        long packLiveBytes) {
+    public FoundRun {
+        position = position.asReadOnlyBuffer();
+    }
+
+    RewriteMessages.FoundRun toMessage() {
+        RewriteMessages.FoundRun.Builder m = RewriteMessages.FoundRun.newBuilder()
+                .setPosition(Messages.wrap(position))
+                .setKey(key)
+                .setModifiedMillis(modifiedMillis)
+                .setStored(stored.toMessage())
+                .setPackLiveBytes(packLiveBytes);
+        if (successor != null) {
+            m.setSuccessor(successor.toMessage());
+        }
+        return m.build();
+    }
+
+    static FoundRun fromMessage(RewriteMessages.FoundRun m) {
+        return new FoundRun(
+                m.getPosition().asReadOnlyByteBuffer(),
+                m.getKey(),
+                m.getModifiedMillis(),
+                DataRun.fromMessage(m.getStored()),
+                m.hasSuccessor() ? ExtentSlice.fromMessage(m.getSuccessor()) : null,
+                m.getPackLiveBytes());
+    }
+}

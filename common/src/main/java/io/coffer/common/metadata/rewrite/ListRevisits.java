@@ -1,0 +1,26 @@
+package io.coffer.common.metadata.rewrite;
+
+import io.coffer.common.metadata.BucketGroupQuery;
+import io.coffer.proto.metadata.QueryMessages;
+import io.coffer.proto.metadata.RewriteMessages;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queued keys of a group, by bucket and key. It needs version 6 of the cluster.
+ *
+ * @param after null to begin with the first
+ */
+public record ListRevisits(@Nullable Revisit after, int limit) implements BucketGroupQuery<RevisitsReply> {
+    @Override
+    public void writeTo(QueryMessages.Query.Builder envelope) {
+        RewriteMessages.ListRevisits.Builder m =
+                envelope.getListRevisitsBuilder().setLimit(limit);
+        if (after != null) {
+            m.setAfter(after.toMessage());
+        }
+    }
+
+    public static ListRevisits fromMessage(RewriteMessages.ListRevisits m) {
+        return new ListRevisits(m.hasAfter() ? Revisit.fromMessage(m.getAfter()) : null, m.getLimit());
+    }
+}

@@ -1,0 +1,55 @@
+package io.coffer.common.metadata.rewrite;
+
+import io.coffer.common.checksum.ChecksumAlgorithm;
+import io.coffer.common.checksum.Checksummer;
+import io.coffer.common.codec.Messages;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.proto.metadata.RewriteMessages;
+import java.nio.ByteBuffer;
+
+/**
+ * Another place for the bytes of a run.
+ *
+ * @param position as in {@link FoundRun}
+ * @param fingerprint of the bytes that the run must still lie in
+ * @param successor a durable copy of all these bytes
+ */
+public record RunReplacement(ByteBuffer position, ByteBuffer fingerprint, ExtentSlice successor) {
+    public RunReplacement {
+        position = position.asReadOnlyBuffer();
+        fingerprint = fingerprint.asReadOnlyBuffer();
+    }
+
+    /** The place of an extent's bytes, or the SHA-256 of inline ones, whose rows get new ids when they are shared. */
+    public static ByteBuffer fingerprint(DataRun stored) {
+        return switch (stored) {
+            case DataRun.ExtentRun(ExtentSlice slice) ->
+                ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES)
+                        .putLong(slice.extent().high())
+                        .putLong(slice.extent().low())
+                        .putInt(slice.packStart())
+                        .flip();
+            case DataRun.InlineRun inline -> {
+                Checksummer digest = ChecksumAlgorithm.SHA256.newChecksummer();
+                digest.update(inline.bytes().duplicate());
+                yield ByteBuffer.wrap(digest.digest());
+            }
+        };
+    }
+
+    RewriteMessages.RunReplacement toMessage() {
+        return RewriteMessages.RunReplacement.newBuilder()
+                .setPosition(Messages.wrap(position))
+                .setFingerprint(Messages.wrap(fingerprint))
+                .setSuccessor(successor.toMessage())
+                .build();
+    }
+
+    static RunReplacement fromMessage(RewriteMessages.RunReplacement m) {
+        return new RunReplacement(
+                m.getPosition().asReadOnlyByteBuffer(),
+                m.getFingerprint().asReadOnlyByteBuffer(),
+                ExtentSlice.fromMessage(m.getSuccessor()));
+    }
+}

@@ -1,0 +1,149 @@
+package io.coffer.gateway.api.admin.storage;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.Sites;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.ProtectionCommand;
+import io.coffer.common.metadata.bucket.UsageReply;
+import io.coffer.common.metadata.rewrite.Conversion;
+import io.coffer.common.metadata.rewrite.ConversionProgress;
+import io.coffer.gateway.api.admin.route.Access;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.AdminScopeCheck;
+import io.coffer.gateway.api.admin.route.Field;
+import io.coffer.gateway.api.admin.route.Meaning;
+import io.coffer.gateway.api.admin.route.NamedBuckets;
+import io.coffer.gateway.api.admin.route.Page;
+import io.coffer.gateway.api.admin.route.Route;
+import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.core.host.Regions;
+import io.coffer.gateway.core.switches.SwitchSource;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.metadata.Protections;
+import io.coffer.gateway.store.object.BucketService;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Changes the protection policies of buckets, and shows the progress of their conversions. Thread-safe. */
+final class ConversionRoutes {
+    private final MetadataService metadata;
+    private final BucketService buckets;
+    private final NamedBuckets named;
+    private final Protections protections;
+    private final ProtectionOperations policies;
+    private final SwitchSource switches;
+
+    ConversionRoutes(AdminParts parts, AdminScopeCheck reach) {
+        this.metadata = parts.metadata();
+        this.buckets = parts.buckets();
+        this.named = new NamedBuckets(parts, reach);
+        this.protections = parts.protections();
+        this.policies = new ProtectionOperations(parts, reach);
+        this.switches = parts.switches();
+    }
+
+    record ListedConversion(
+            String bucket,
+            String policy,
+
+            @Meaning("RUNNING, BLOCKED while there is a problem, or DONE.")
+            String state,
+
+            @Meaning("The bytes of the objects and parts that were checked so far.")
+            long scannedBytes,
+
+            @Meaning("The present size of the bucket.") long totalBytes,
+
+            @Meaning("The stored bytes that were written under the new policy, without copies and parity.")
+            long rewrittenBytes,
+
+            String begun,
+
+            @Meaning("The reason why it does not advance; empty if there is none.")
+            String problem) {}
+
+    List<Route> all() {
+        return List.of(
+                Route.route(
+                                "ConvertBucket",
+                                "POST buckets/{bucket}/convert",
+                                Access.OPERATIONS,
+                                "Gives a bucket another protection policy, and converts its objects in the background. 409 ClusterTooSmall with the shortfall, 409 OutsideRegion if the policy leaves the sites of the bucket's region.")
+                        .body(Field.name("policy", "A protection policy or a scheme.")
+                                .needed())
+                        .answers(ListedConversion.class, this::convert),
+                Route.route(
+                                "ListConversions",
+                                "GET protection/conversions",
+                                Access.READ_ONLY,
+                                "Lists the last conversion of each bucket, with the unfinished ones first.")
+                        .lists(ListedConversion.class, this::list));
+    }
+
+    private ListedConversion convert(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        String typed = request.required("policy");
+        Bucket bucket = named.visible(request);
+        policies.requireVersion(KnownVersions.DISK_FAULTS, "conversions");
+        ClusterMap map = protections.currentMap();
+        ProtectionPolicy policy = ProtectionOperations.find(map, typed);
+        policies.requirePossible(map, policy);
+        Optional<String> reserved = protections.reservedForRoot(policy.name());
+        if (reserved.isPresent() && !request.caller().account().root()) {
+            throw AdminException.denied(reserved.get());
+        }
+        requireWithinRegion(bucket, policy, map);
+        if (policy.isBuiltIn()) {
+            // The first write under the policy must find a volume.
+            metadata.submit(new ProtectionCommand.CreatePolicy(policy));
+            protections.awaitVolumes(policy.name());
+        }
+        return listed(new Conversion(buckets.convert(bucket, policy.name()), ConversionProgress.START));
+    }
+
+    private void requireWithinRegion(Bucket bucket, ProtectionPolicy policy, ClusterMap map)
+            throws AdminException, RequestException {
+        String ofRegion = Regions.of(switches.ofAccountNow(bucket.owner())).policyOf(bucket.region());
+        Sites sites = ofRegion.isEmpty()
+                ? Sites.ANY
+                : ProtectionOperations.find(map, ofRegion).sites();
+        if (!sites.include(policy.sites())) {
+            throw new AdminException(
+                    409,
+                    "OutsideRegion",
+                    "the bucket's region %s keeps its data in %s, and the protection policy '%s' does not"
+                            .formatted(bucket.region(), sites.inWords(), policy.name()));
+        }
+    }
+
+    private Page<ListedConversion> list(AdminRequest request) throws RefusedException, RequestException {
+        List<ListedConversion> items = new ArrayList<>();
+        for (Conversion conversion : buckets.conversions(false)) {
+            if (conversion.bucket().state() == Bucket.State.ACTIVE) {
+                items.add(listed(conversion));
+            }
+        }
+        return Page.all(items);
+    }
+
+    private ListedConversion listed(Conversion conversion) throws RequestException {
+        Bucket bucket = conversion.bucket();
+        ConversionProgress progress = conversion.progress();
+        String unfinished = progress.problem().isEmpty() ? "RUNNING" : "BLOCKED";
+        return new ListedConversion(
+                bucket.qualifiedName(),
+                bucket.policy(),
+                progress.stage() == ConversionProgress.Stage.CONVERTED ? "DONE" : unfinished,
+                progress.scannedBytes(),
+                buckets.usage(bucket).stream().mapToLong(UsageReply::bytes).sum(),
+                progress.rewrittenBytes(),
+                Times.text(bucket.policyChange().millis()),
+                progress.problem());
+    }
+}

@@ -1,0 +1,135 @@
+package io.coffer.gateway.store.extent;
+
+import io.coffer.common.checksum.BlockChecksums;
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.io.BufferPool;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.gateway.core.error.RequestException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes stored bytes again, under a new id. The copy goes to a volume whose members are all complete, and is read back with its parity and
+ * compared. Only then may it replace the original, so the bytes never have less protection than one of the two gives. Thread-safe.
+ */
+public final class ExtentCopier {
+    private static final Logger LOG = LoggerFactory.getLogger(ExtentCopier.class);
+
+    private final ExtentPlacer placer;
+    private final ExtentReader reader;
+
+    /** The command that makes the metadata refer to a copy. */
+    @FunctionalInterface
+    public interface Commit {
+        /** Returns false if nothing refers to the copy, now or later. */
+        boolean run() throws RefusedException, RequestException;
+    }
+
+    @FunctionalInterface
+    private interface Source {
+        void send(ExtentReader.Pieces pieces) throws ChunkException, RequestException;
+    }
+
+    public ExtentCopier(ExtentPlacer placer, ExtentReader reader) {
+        this.placer = placer;
+        this.reader = reader;
+    }
+
+    /** The next suitable volume of a kind whose members are all complete and take writes. */
+    public Optional<Volume> choose(VolumeKind kind, Predicate<Volume> isSuitable) throws RequestException {
+        return placer.chooseHealthy(kind, isSuitable);
+    }
+
+    /** An id that is related to no other. */
+    public ExtentId newId() {
+        return placer.newId();
+    }
+
+    /** The id for a whole copy of a slice's stored bytes, by which a restore recognises it. */
+    public ExtentId successor(ExtentSlice slice) {
+        return placer.successor(new ExtentId(slice.extent().high(), slice.origin()));
+    }
+
+    /** Appends all stored bytes of a slice to a buffer. */
+    public void read(ExtentSlice slice, ByteBuffer target) throws ChunkException, RequestException {
+        reader.readAll(slice, target::put);
+    }
+
+    /**
+     * Copies all stored bytes of a slice, and returns whether the commit took the copy. A copy that certainly does not count is deleted.
+     *
+     * @throws RequestException if the metadata do not answer; the copy may count nonetheless
+     */
+    public boolean copy(ExtentSlice slice, Volume volume, ExtentId id, Commit commit)
+            throws ChunkException, RefusedException, RequestException {
+        return store(pieces -> reader.readAll(slice, pieces), slice.extentLength(), volume, id, commit);
+    }
+
+    /** The same for bytes in memory. */
+    public boolean copy(ByteBuffer bytes, Volume volume, ExtentId id, Commit commit)
+            throws ChunkException, RefusedException, RequestException {
+        return store(
+                pieces -> {
+                    for (int at = 0; at < bytes.remaining(); at += BufferPool.DEFAULT_DATA_BYTES) {
+                        pieces.accept(bytes.slice(
+                                bytes.position() + at,
+                                Math.min(BufferPool.DEFAULT_DATA_BYTES, bytes.remaining() - at)));
+                    }
+                },
+                bytes.remaining(),
+                volume,
+                id,
+                commit);
+    }
+
+    private boolean store(Source source, long length, Volume volume, ExtentId id, Commit commit)
+            throws ChunkException, RefusedException, RequestException {
+        ExtentWriter writer = placer.open(volume, id, length)
+                .orElseThrow(() -> new ChunkException(ChunkError.OVERLOADED, "too many extents are being coded"));
+        boolean mayCount = false;
+        try (writer) {
+            write(source, length, writer);
+            mayCount = true;
+            mayCount = commit.run();
+            return mayCount;
+        } catch (RefusedException e) {
+            mayCount = e.refusal() != Refusal.SOURCE_CHANGED
+                    && e.refusal() != Refusal.EXTENT_TOO_OLD
+                    && e.refusal() != Refusal.NO_SUCH_VOLUME;
+            throw e;
+        } finally {
+            if (!mayCount) {
+                writer.discard();
+            }
+        }
+    }
+
+    private void write(Source source, long length, ExtentWriter writer) throws ChunkException, RequestException {
+        BlockChecksums written = new BlockChecksums();
+        source.send(piece -> {
+            written.update(piece.duplicate());
+            writer.write(piece);
+        });
+        writer.commit();
+        writer.await();
+        if (!writer.missed().isEmpty()) {
+            throw new ChunkException(ChunkError.UNAVAILABLE, "a member of the new volume missed it");
+        }
+        BlockChecksums read = new BlockChecksums();
+        reader.readBack(writer.volume(), writer.extent(), length, read::update);
+        if (!Arrays.equals(written.result(), read.result())) {
+            LOG.error("extent {} reads differently from the bytes of which it was made", writer.extent());
+            throw new ChunkException(ChunkError.CHECKSUM_MISMATCH, "the copy has other bytes");
+        }
+    }
+}

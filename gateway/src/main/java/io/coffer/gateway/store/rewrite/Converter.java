@@ -1,0 +1,234 @@
+package io.coffer.gateway.store.rewrite;
+
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.job.Job;
+import io.coffer.common.job.JobException;
+import io.coffer.common.job.Step;
+import io.coffer.common.metadata.Query;
+import io.coffer.common.metadata.Refusal;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.BucketQuery;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.rewrite.Conversion;
+import io.coffer.common.metadata.rewrite.ConversionCommand;
+import io.coffer.common.metadata.rewrite.ConversionProgress;
+import io.coffer.common.metadata.rewrite.FindRuns;
+import io.coffer.common.metadata.rewrite.FoundRuns;
+import io.coffer.common.metadata.rewrite.ListRevisits;
+import io.coffer.common.metadata.rewrite.Revisit;
+import io.coffer.common.metadata.rewrite.RewriteCommand;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.GatewayShare;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Converts this gateway's share of the buckets whose policy was changed. A round takes one page of each walk, and then the keys that are queued
+ * as a {@link Revisit}. All progress is stored, so any gateway can continue. Used by one thread.
+ */
+public final class Converter implements Step {
+    private static final Logger LOG = LoggerFactory.getLogger(Converter.class);
+    private static final int REVISITS_PER_STEP = 64;
+
+    /** Sorts behind every key of a bucket, because it is longer than a key may be. */
+    private static final String LAST_KEY =
+            Character.toString(Character.MAX_CODE_POINT).repeat(257);
+
+    private final Rewrites rewrites;
+    private final MetadataService metadata;
+    private final GatewayShare.Source share;
+
+    /** The pieces of work that this round has left. Each is one step, so that a failure holds up no other. */
+    private final Deque<Job.Pass> round = new ArrayDeque<>();
+
+    /** The reasons why queued keys of buckets could not be converted in the last round. */
+    private final Map<BucketId, String> problems = new HashMap<>();
+
+    private boolean hasAdvanced;
+
+    /** A page of a walk, after its runs were moved. */
+    private record Page(FoundRuns found, RunRewriter.Result result) {}
+
+    Converter(Rewrites rewrites, GatewayShare.Source share) {
+        this.rewrites = rewrites;
+        this.metadata = rewrites.metadata;
+        this.share = share;
+    }
+
+    @Override
+    public Progress run() throws Exception {
+        if (round.isEmpty()) {
+            begin();
+        }
+        if (!round.isEmpty()) {
+            round.removeFirst().run();
+        }
+        return round.isEmpty() && !hasAdvanced ? Progress.DONE : Progress.MORE;
+    }
+
+    private void begin() throws RefusedException, RequestException {
+        hasAdvanced = false;
+        if (!metadata.hasReached(KnownVersions.DISK_FAULTS)) {
+            return;
+        }
+        List<Conversion> conversions = rewrites.buckets.conversions(true);
+        rewrites.unfinished.set(conversions.size());
+        LongPredicate isMine = share.get();
+        for (Conversion conversion : conversions) {
+            if (conversion.bucket().state() == Bucket.State.ACTIVE
+                    && isMine.test(conversion.bucket().id().value())) {
+                round.add(() -> advance(conversion));
+            }
+        }
+        round.add(problems::clear);
+        for (GroupId group : rewrites.bucketGroups()) {
+            round.add(() -> revisit(group, null, isMine));
+        }
+    }
+
+    private void advance(Conversion conversion) throws JobException, RefusedException, RequestException {
+        Bucket bucket = conversion.bucket();
+        ConversionProgress before = conversion.progress();
+        // The partitions must queue the content that moves before the walk begins.
+        rewrites.buckets.settle(bucket);
+        ConversionProgress after;
+        try {
+            after = before.stage() == ConversionProgress.Stage.WALKING
+                    ? walk(bucket, before)
+                    : before.with(
+                            hasRevisits(bucket) ? before.stage() : ConversionProgress.Stage.CONVERTED,
+                            problems.getOrDefault(bucket.id(), ""));
+        } catch (JobException e) {
+            after = before.with(before.stage(), String.valueOf(e.getMessage()));
+        }
+        if (after.stage() == ConversionProgress.Stage.CONVERTED) {
+            after = after.with(after.stage(), "");
+            LOG.info("bucket {} is converted to protection policy {}", bucket.qualifiedName(), bucket.policy());
+        }
+        if (!after.equals(before)) {
+            metadata.submit(new ConversionCommand.NoteConversion(
+                    bucket.id(), bucket.policyChange().millis(), after));
+            hasAdvanced |= after.problem().isEmpty();
+        }
+    }
+
+    private ConversionProgress walk(Bucket bucket, ConversionProgress before)
+            throws JobException, RefusedException, RequestException {
+        Partition partition = bucket.partitions().get(before.partition());
+        Page page = convert(bucket, partition, "", before.position());
+        for (String key : page.result().failed()) {
+            metadata.submit(partition.group(), new RewriteCommand.QueueRevisit(bucket.id(), key));
+        }
+        int next = before.partition() + (page.found().next().hasRemaining() ? 0 : 1);
+        return new ConversionProgress(
+                next < bucket.partitions().size()
+                        ? ConversionProgress.Stage.WALKING
+                        : ConversionProgress.Stage.REVISITING,
+                next,
+                page.found().next(),
+                before.scannedBytes() + page.found().scannedBytes(),
+                before.rewrittenBytes() + page.result().bytes(),
+                "");
+    }
+
+    /** @param key empty for all keys */
+    private Page convert(Bucket bucket, Partition partition, String key, ByteBuffer position)
+            throws JobException, RefusedException, RequestException {
+        RunRewriter.Target first = rewrites.target(bucket, partition, List.of());
+        boolean withInline = !first.layout().policy().sites().isAny();
+        FoundRuns found = metadata.query(
+                partition.group(),
+                new FindRuns(first.ref(), key, position, Long.MAX_VALUE, withInline, Query.MAX_PAGE));
+        RunRewriter.Target target = rewrites.target(bucket, partition, found.runs());
+        RunRewriter.Result result = rewrites.rewriter.rewrite(
+                target,
+                found.runs().stream()
+                        .filter(run -> !target.layout().fits(run.stored()))
+                        .toList());
+        rewrites.convertedBytes.add(result.bytes());
+        return new Page(found, result);
+    }
+
+    private boolean hasRevisits(Bucket bucket) throws RefusedException, RequestException {
+        for (Partition partition : bucket.partitions()) {
+            if (metadata
+                    .query(partition.group(), new ListRevisits(new Revisit(bucket.id(), "", 0), 1))
+                    .revisits()
+                    .stream()
+                    .anyMatch(revisit -> revisit.bucket().equals(bucket.id()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void revisit(GroupId group, @Nullable Revisit after, LongPredicate isMine)
+            throws RefusedException, RequestException {
+        List<Revisit> page = metadata.query(group, new ListRevisits(after, REVISITS_PER_STEP))
+                .revisits();
+        Revisit last = null;
+        for (Revisit revisit : page) {
+            Bucket bucket = isMine.test(revisit.bucket().value()) ? find(group, revisit) : null;
+            // A walk may yet convert the key, and must not wait for a queue that clients keep filling.
+            if (bucket != null
+                    && bucket.state() == Bucket.State.ACTIVE
+                    && !bucket.policyChange().converting()) {
+                round.add(() -> revisit(group, bucket, revisit, ByteBuffer.allocate(0)));
+                last = revisit;
+            } else {
+                last = new Revisit(revisit.bucket(), LAST_KEY, 0);
+                break;
+            }
+        }
+        Revisit next = last;
+        if (next != null) {
+            round.add(() -> revisit(group, next, isMine));
+        }
+    }
+
+    /** The bucket of a queued key; null if it is gone. */
+    private @Nullable Bucket find(GroupId group, Revisit revisit) throws RefusedException, RequestException {
+        try {
+            return metadata.query(new BucketQuery.GetBucketById(revisit.bucket()))
+                    .bucket();
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.NO_SUCH_BUCKET) {
+                throw e;
+            }
+            metadata.submit(group, new RewriteCommand.FinishRevisit(revisit));
+            hasAdvanced = true;
+            return null;
+        }
+    }
+
+    private void revisit(GroupId group, Bucket bucket, Revisit revisit, ByteBuffer position)
+            throws RefusedException, RequestException {
+        try {
+            rewrites.buckets.settle(bucket);
+            Page page = convert(bucket, MetadataService.partitionOf(bucket, revisit.key()), revisit.key(), position);
+            if (!page.result().failed().isEmpty()) {
+                problems.put(bucket.id(), page.result().problem());
+            } else if (page.found().next().hasRemaining()) {
+                round.addFirst(
+                        () -> revisit(group, bucket, revisit, page.found().next()));
+            } else {
+                metadata.submit(group, new RewriteCommand.FinishRevisit(revisit));
+                hasAdvanced = true;
+            }
+        } catch (JobException e) {
+            problems.put(bucket.id(), String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.coffer.gateway.store.rewrite;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.Exposure;
+import io.coffer.common.cluster.FailureDomains;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says where a policy wants stored bytes, in the cluster of one map. Immutable. */
+final class PolicyLayout {
+    private final ProtectionPolicy policy;
+    private final ClusterMap map;
+
+    /** The volumes of the large scheme that tolerate as many failures at every level as each volume of the small one. */
+    private final Set<VolumeId> packVolumes = new HashSet<>();
+
+    PolicyLayout(ProtectionPolicy policy, ClusterMap map) {
+        this.policy = policy;
+        this.map = map;
+        if (policy.large().readQuorum() > 1 && !policy.large().equals(policy.small())) {
+            FailureDomains domains = new FailureDomains(map);
+            Set<FailureTolerance> small = volumes(policy.kindFor(0))
+                    .map(volume -> FailureTolerance.of(domains, volume))
+                    .collect(Collectors.toSet());
+            volumes(packKind())
+                    .filter(volume -> !small.isEmpty()
+                            && small.stream().allMatch(FailureTolerance.of(domains, volume)::isAtLeast))
+                    .forEach(volume -> packVolumes.add(volume.id()));
+        }
+    }
+
+    private Stream<Volume> volumes(VolumeKind kind) {
+        String text = kind.toString();
+        return map.volumes().values().stream().filter(volume -> volume.policy().equals(text));
+    }
+
+    ProtectionPolicy policy() {
+        return policy;
+    }
+
+    VolumeKind packKind() {
+        return policy.kindFor(Long.MAX_VALUE);
+    }
+
+    /** Only shorter extents are packed; 0 if packing would lower their protection. A pack holds at least four. */
+    long packedBelow() {
+        return packVolumes.isEmpty() ? 0 : Math.min(policy.smallBelow(), packCapacity() / 4);
+    }
+
+    long packCapacity() {
+        return PackLayout.capacity(policy.large().readQuorum());
+    }
+
+    boolean takesPacks(Volume volume) {
+        return packVolumes.contains(volume.id());
+    }
+
+    /** Whether a volume has room for work that can wait. */
+    boolean hasRoom(Volume volume) {
+        return volume.members().stream().noneMatch(member -> map.isNearlyFull(member.disk()));
+    }
+
+    /** Whether all members of a slice's volume are complete and reachable. */
+    boolean isHealthy(ExtentSlice slice) {
+        Volume volume = map.volumes().get(slice.volume());
+        return volume != null && Exposure.of(map, volume).missing() == 0;
+    }
+
+    /** Whether stored bytes are where the policy allows them. A stand-in counts if it will be coded as the policy says. */
+    boolean fits(DataRun stored) {
+        if (!(stored instanceof DataRun.ExtentRun(ExtentSlice slice))) {
+            return policy.sites().isAny();
+        }
+        Volume volume = map.volumes().get(slice.volume());
+        if (volume == null) {
+            return false;
+        }
+        if (slice.packing() != null) {
+            return slice.extentLength() < packedBelow() && VolumeKind.of(volume).equals(packKind());
+        }
+        return policy.kindFor(slice.extentLength())
+                .equals(slice.standsInFor() != null ? slice.standsInFor() : VolumeKind.of(volume));
+    }
+
+    /** The bytes of all disks that an extent takes in its own scheme. */
+    long costAlone(long length) {
+        return cost(policy.kindFor(length).scheme(), length);
+    }
+
+    long costOfPack(long length) {
+        return cost(policy.large(), length);
+    }
+
+    private static long cost(ProtectionScheme scheme, long length) {
+        return Math.ceilDiv(length, scheme.readQuorum()) * scheme.width();
+    }
+}

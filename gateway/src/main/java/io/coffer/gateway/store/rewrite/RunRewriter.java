@@ -1,0 +1,333 @@
+package io.coffer.gateway.store.rewrite;
+
+import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.erasure.PackIndex;
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.job.JobException;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.encryption.Seal;
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.Packing;
+import io.coffer.common.metadata.rewrite.FoundRun;
+import io.coffer.common.metadata.rewrite.RewriteCommand;
+import io.coffer.common.metadata.rewrite.RunReplacement;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.extent.ExtentCopier;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the stored bytes of runs into new extents or packs, and moves the runs there by compare-and-set. It needs no keys, because encrypted and
+ * compressed bytes are copied as they are. The work may stop at any point, and several gateways may do the same. Thread-safe.
+ */
+final class RunRewriter {
+    private static final Logger LOG = LoggerFactory.getLogger(RunRewriter.class);
+
+    /** Enough to overlap the syncs and round trips, and few beside the requests of clients. */
+    private static final int AT_A_TIME = 4;
+
+    private final MetadataService metadata;
+    private final ExtentCopier copier;
+    private final Executor workers;
+
+    /** A partition, and the layout that its bytes should have. */
+    record Target(Bucket bucket, Partition partition, PolicyLayout layout) {
+        PartitionRef ref() {
+            return MetadataService.ref(bucket, partition);
+        }
+    }
+
+    /**
+     * @param failed the keys of the runs that could not be copied
+     * @param problem the last reason for that; empty if none failed
+     */
+    record Result(long bytes, Set<String> failed, String problem) {}
+
+    /** Stored bytes, and the runs that lie in them. */
+    private record Source(List<FoundRun> runs) {
+        DataRun stored() {
+            return runs.getFirst().stored();
+        }
+
+        int length() {
+            return (int) stored().length();
+        }
+
+        List<RunReplacement> replacements(ExtentSlice successor) {
+            ByteBuffer fingerprint = RunReplacement.fingerprint(stored());
+            return runs.stream()
+                    .map(run -> new RunReplacement(run.position(), fingerprint, successor))
+                    .toList();
+        }
+    }
+
+    @FunctionalInterface
+    private interface Task {
+        void run() throws JobException, RefusedException, RequestException;
+    }
+
+    RunRewriter(MetadataService metadata, ExtentCopier copier, Executor workers) {
+        this.metadata = metadata;
+        this.copier = copier;
+        this.workers = workers;
+    }
+
+    /**
+     * Moves the runs that do not fit the layout, and those of the others whose move saves space.
+     *
+     * @throws JobException if no volume takes the bytes now
+     */
+    Result rewrite(Target target, List<FoundRun> runs) throws JobException, RefusedException, RequestException {
+        Map<ByteBuffer, Source> sources = new LinkedHashMap<>();
+        runs.forEach(run -> sources.computeIfAbsent(
+                        RunReplacement.fingerprint(run.stored()), any -> new Source(new ArrayList<>()))
+                .runs()
+                .add(run));
+        Batch batch = new Batch(target);
+        batch.plan(sources.values());
+        return batch.run();
+    }
+
+    /** The work of one call. */
+    private final class Batch {
+        private final Target target;
+        private final PolicyLayout layout;
+        private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
+        private final Set<String> failed = new ConcurrentSkipListSet<>();
+        private final LongAdder bytes = new LongAdder();
+        private volatile String problem = "";
+        private volatile @Nullable Exception failure;
+
+        Batch(Target target) {
+            this.target = target;
+            this.layout = target.layout();
+        }
+
+        void plan(Collection<Source> sources) {
+            List<RunReplacement> following = new ArrayList<>();
+            List<Source> small = new ArrayList<>();
+            for (Source source : sources) {
+                ExtentSlice successor = source.runs().getFirst().successor();
+                if (successor != null && layout.fits(new DataRun.ExtentRun(successor)) && layout.isHealthy(successor)) {
+                    following.addAll(source.replacements(successor));
+                } else if (source.length() < layout.packedBelow()) {
+                    small.add(source);
+                } else {
+                    planAlone(source);
+                }
+            }
+            tasks.add(() -> follow(following));
+            List<Integer> lengths = small.stream().map(Source::length).toList();
+            for (int first = 0; first < small.size(); ) {
+                PackLayout pack = PackLayout.of(
+                        lengths.subList(first, lengths.size()),
+                        layout.policy().large().readQuorum());
+                List<Source> packed = small.subList(first, first + pack.starts().size());
+                first += packed.size();
+                if (saves(
+                        layout.costOfPack(pack.length()),
+                        packed.stream()
+                                .mapToLong(source -> Math.min(cost(source), layout.costAlone(source.length())))
+                                .sum())) {
+                    tasks.add(() -> writePack(packed, pack));
+                } else {
+                    packed.forEach(this::planAlone);
+                }
+            }
+        }
+
+        private void planAlone(Source source) {
+            if (saves(layout.costAlone(source.length()), cost(source))) {
+                tasks.add(() -> writeAlone(source));
+            }
+        }
+
+        /** Each move must save a tenth, so that repacking ends. */
+        private static boolean saves(long after, long before) {
+            return after < before - before / 10;
+        }
+
+        /** The bytes of all disks that it takes to leave a source where it is; unlimited if it must move. */
+        private long cost(Source source) {
+            if (!(source.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)) || !layout.fits(source.stored())) {
+                return Long.MAX_VALUE;
+            }
+            return slice.packing() == null
+                    ? layout.costAlone(source.length())
+                    : layout.costOfPack(slice.lengthOnDisks())
+                            * source.length()
+                            / Math.max(1, source.runs().getFirst().packLiveBytes());
+        }
+
+        Result run() throws JobException, RefusedException, RequestException {
+            try {
+                CompletableFuture.allOf(Stream.generate(() -> CompletableFuture.runAsync(this::work, workers))
+                                .limit(AT_A_TIME)
+                                .toArray(CompletableFuture[]::new))
+                        .join();
+            } catch (RejectedExecutionException e) {
+                throw new JobException("the gateway is stopping");
+            }
+            return switch (failure) {
+                case JobException e -> throw e;
+                case RefusedException e -> throw e;
+                case RequestException e -> throw e;
+                case null, default -> new Result(bytes.sum(), failed, problem);
+            };
+        }
+
+        private void work() {
+            for (Task task = tasks.poll(); task != null && failure == null; task = tasks.poll()) {
+                try {
+                    task.run();
+                    if (Thread.currentThread().isInterrupted()) {
+                        throw new JobException("the gateway is stopping");
+                    }
+                } catch (JobException | RefusedException | RequestException e) {
+                    failure = e;
+                }
+            }
+        }
+
+        private void writeAlone(Source source) throws JobException, RefusedException, RequestException {
+            Volume volume = choose(layout.policy().kindFor(source.length()), any -> true);
+            ExtentId id = source.stored() instanceof DataRun.ExtentRun(ExtentSlice slice)
+                    ? copier.successor(slice)
+                    : copier.newId();
+            List<RunReplacement> replacements = source.replacements(successor(source, id, volume, null));
+            try {
+                boolean taken = switch (source.stored()) {
+                    case DataRun.ExtentRun(ExtentSlice slice) ->
+                        copier.copy(slice, volume, id, () -> commit(replacements));
+                    case DataRun.InlineRun inline ->
+                        copier.copy(inline.bytes(), volume, id, () -> commit(replacements));
+                };
+                finish(taken, source.length(), replacements);
+            } catch (ChunkException e) {
+                fail(source, e);
+            }
+        }
+
+        private void writePack(List<Source> sources, PackLayout pack)
+                throws JobException, RefusedException, RequestException {
+            Volume volume = choose(layout.packKind(), layout::takesPacks);
+            ExtentId id = PackIndex.asPack(copier.newId());
+            ByteBuffer content = ByteBuffer.allocate(pack.length());
+            List<PackIndex.Entry> entries = new ArrayList<>();
+            List<RunReplacement> replacements = new ArrayList<>();
+            for (int i = 0; i < sources.size(); i++) {
+                Source source = sources.get(i);
+                int start = pack.starts().get(i);
+                try {
+                    long origin = read(source, content.slice(start, source.length()));
+                    entries.add(new PackIndex.Entry(origin, start, source.length()));
+                    replacements.addAll(source.replacements(
+                            successor(source, id, volume, new Packing(pack.length(), start, origin))));
+                } catch (ChunkException e) {
+                    fail(source, e);
+                }
+            }
+            content.duplicate().put(new PackIndex(entries).encode());
+            try {
+                boolean taken = !entries.isEmpty() && copier.copy(content, volume, id, () -> commit(replacements));
+                finish(
+                        taken,
+                        entries.stream().mapToLong(PackIndex.Entry::length).sum(),
+                        replacements);
+            } catch (ChunkException e) {
+                sources.forEach(source -> fail(source, e));
+            }
+        }
+
+        /** Returns the origin of the bytes. */
+        private long read(Source source, ByteBuffer into) throws ChunkException, RequestException {
+            return switch (source.stored()) {
+                case DataRun.ExtentRun(ExtentSlice slice) -> {
+                    copier.read(slice, into);
+                    yield slice.origin();
+                }
+                case DataRun.InlineRun inline -> {
+                    into.put(inline.bytes().duplicate());
+                    yield copier.newId().low();
+                }
+            };
+        }
+
+        private ExtentSlice successor(Source source, ExtentId id, Volume volume, @Nullable Packing packing) {
+            return new ExtentSlice(
+                    id,
+                    volume.id(),
+                    target.partition().group(),
+                    source.length(),
+                    0,
+                    source.length(),
+                    Seal.NONE,
+                    null,
+                    0,
+                    packing);
+        }
+
+        private Volume choose(VolumeKind kind, Predicate<Volume> isSuitable) throws JobException, RequestException {
+            return copier.choose(kind, isSuitable.and(layout::hasRoom))
+                    .orElseThrow(
+                            () -> new JobException("no volume of " + kind + " has all its members and free space"));
+        }
+
+        /** The first command takes the new extent, and the other runs follow once that has succeeded. */
+        private boolean commit(List<RunReplacement> replacements) throws RefusedException, RequestException {
+            return submit(replacements, 0, true) > 0;
+        }
+
+        private void finish(boolean taken, long length, List<RunReplacement> replacements)
+                throws RefusedException, RequestException {
+            bytes.add(taken ? length : 0);
+            follow(replacements.subList(
+                    Math.min(replacements.size(), RewriteCommand.ReplaceRuns.MAX_REPLACEMENTS), replacements.size()));
+        }
+
+        private void follow(List<RunReplacement> replacements) throws RefusedException, RequestException {
+            for (int first = 0; first < replacements.size(); first += RewriteCommand.ReplaceRuns.MAX_REPLACEMENTS) {
+                submit(replacements, first, false);
+            }
+        }
+
+        private long submit(List<RunReplacement> all, int first, boolean isNew)
+                throws RefusedException, RequestException {
+            List<RunReplacement> some =
+                    all.subList(first, Math.min(all.size(), first + RewriteCommand.ReplaceRuns.MAX_REPLACEMENTS));
+            return metadata.submit(
+                            target.partition().group(), new RewriteCommand.ReplaceRuns(target.ref(), isNew, some))
+                    .count();
+        }
+
+        private void fail(Source source, ChunkException e) {
+            source.runs().forEach(run -> failed.add(run.key()));
+            problem = "'" + source.runs().getFirst().key() + "' could not be copied: " + e.getMessage();
+            LOG.debug("bucket {}: {}", target.bucket().qualifiedName(), problem);
+        }
+    }
+}

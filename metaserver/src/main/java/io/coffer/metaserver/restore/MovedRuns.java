@@ -1,0 +1,150 @@
+package io.coffer.metaserver.restore;
+
+import io.coffer.common.cluster.Sites;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.metaserver.state.Stamp;
+import io.coffer.metaserver.state.content.Content;
+import io.coffer.metaserver.state.content.ContentRows;
+import io.coffer.metaserver.state.content.Forwards;
+import io.coffer.metaserver.state.content.RewriteRows;
+import io.coffer.metaserver.state.content.StoredPart;
+import io.coffer.metaserver.state.content.StoredPiece;
+import io.coffer.metaserver.state.content.StoredRun;
+import io.coffer.metaserver.state.object.ObjectRows;
+import io.coffer.metaserver.state.object.StoredVersion;
+import io.coffer.metaserver.state.rewrite.RunMoves;
+import io.coffer.metaserver.store.GroupStore;
+import io.coffer.metaserver.store.Rows;
+import io.coffer.metaserver.store.Snapshot;
+import io.coffer.metaserver.store.Table;
+import io.coffer.metaserver.store.Tables;
+import io.coffer.metaserver.store.Transaction;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * Moves the runs of a backup to the copies that conversions and packing have made since. The former extents were deleted after those moves, so
+ * the objects would be lost otherwise. A run stays where it is unless a copy tolerates more failures. Used by one thread.
+ */
+final class MovedRuns {
+    private static final int ROWS_AT_ONCE = 1000;
+
+    private final RestoredMetadata metadata;
+    private final DiskSurvey survey;
+    private final GroupStore scratch;
+    private final Map<VolumeId, Volume> volumes;
+    private final Map<VolumeId, VolumeKind> needed = new TreeMap<>();
+
+    MovedRuns(RestoredMetadata metadata, GroupStore scratch) {
+        this.metadata = metadata;
+        this.survey = metadata.survey();
+        this.scratch = scratch;
+        this.volumes = metadata.map().volumes();
+    }
+
+    /**
+     * Moves the runs, and has the survey count their new extents like those of the backup.
+     *
+     * @return the volumes that these extents lie in, with the kind that each has if it was made after the backup
+     */
+    Map<VolumeId, VolumeKind> move() {
+        for (GroupId group : metadata.bucketGroups()) {
+            GroupStore store = metadata.store(group);
+            for (Table<StoredVersion> table : List.of(ObjectRows.OBJECTS, ObjectRows.VERSIONS)) {
+                move(store, table, StoredVersion::content, StoredVersion::withContent);
+            }
+            move(store, ContentRows.PARTS, StoredPart::content, StoredPart::withContent);
+            move(store, ContentRows.PIECES, StoredPiece::content, StoredPiece::withContent);
+        }
+        return needed;
+    }
+
+    private <V> void move(
+            GroupStore store, Table<V> table, Function<V, Content> content, BiFunction<V, Content.Runs, V> with) {
+        try (Snapshot before = store.snapshot();
+                Rows<V> rows = before.scan(table, new byte[0], null)) {
+            while (rows.valid()) {
+                Transaction tx = store.begin();
+                Stamp stamp = RestoredMetadata.nextStamp(tx);
+                RunMoves moves = new RunMoves(tx, stamp);
+                for (int count = 0; count < ROWS_AT_ONCE && rows.valid(); count++, rows.next()) {
+                    V row = rows.value();
+                    if (content.apply(row) instanceof Content.Runs(List<StoredRun> runs)) {
+                        List<StoredRun> moved =
+                                runs.stream().map(run -> move(tx, moves, run)).toList();
+                        if (!moved.equals(runs)) {
+                            tx.put(table, rows.key(), with.apply(row, new Content.Runs(moved)));
+                        }
+                    }
+                }
+                if (moves.finish() > 0) {
+                    tx.put(Tables.NUMBERS, Tables.CLOCK, stamp.end());
+                    store.commit(tx, store.applied());
+                }
+            }
+        }
+    }
+
+    private StoredRun move(Transaction tx, RunMoves moves, StoredRun run) {
+        if (!(run instanceof StoredRun.InExtent(ExtentSlice named))) {
+            return run;
+        }
+        ExtentSlice slice = Forwards.resolve(tx, named);
+        Volume own = volumes.get(slice.volume());
+        int spare = spare(slice);
+        if ((own != null && spare >= own.scheme().losses())
+                || survey.successors().isAmbiguous(slice)) {
+            return run;
+        }
+        // A waiting stand-in whose coded extent was found is replaced as a whole, later.
+        int least = Math.max(Math.max(spare, survey.successors().spare(slice)), -1);
+        ExtentSlice best = null;
+        for (ExtentSlice known = RewriteRows.successor(tx, slice);
+                known != null;
+                known = RewriteRows.successor(tx, known)) {
+            if (RunMoves.inUse(tx, known) != null && spare(known) > least) {
+                best = known;
+                least = spare(known);
+            }
+        }
+        LaterCopies.Copy later = null;
+        for (LaterCopies.Copy copy : survey.laterCopies().of(slice)) {
+            int itsSpare = survey.spare(copy.scheme(), copy.holders());
+            if (itsSpare > least) {
+                later = copy;
+                best = copy.slice();
+                least = itsSpare;
+            }
+        }
+        if (later != null && RunMoves.inUse(tx, later.slice()) == null) {
+            adopt(later, own == null ? Sites.ANY : VolumeKind.of(own).sites());
+        }
+        return best == null ? run : moves.move(run, best, RunMoves.NO_BUCKET);
+    }
+
+    /** The further failures that an extent of the backup tolerates; negative if it cannot be read. */
+    private int spare(ExtentSlice slice) {
+        Volume volume = volumes.get(slice.volume());
+        return volume == null
+                ? -1
+                : survey.spare(volume.scheme(), survey.holders(new FoundChunks.Placed(slice.extent(), slice.volume())));
+    }
+
+    private void adopt(LaterCopies.Copy copy, Sites sites) {
+        ExtentSlice slice = copy.slice();
+        Transaction tx = scratch.begin();
+        for (DiskSurvey.Holder holder : copy.holders()) {
+            survey.note(tx, new FoundChunks.Placed(slice.extent(), slice.volume()), holder);
+            survey.recognise(Math.ceilDiv(slice.lengthOnDisks(), copy.scheme().readQuorum()));
+        }
+        scratch.commit(tx, DiskSurvey.SCRATCH_INDEX);
+        needed.putIfAbsent(slice.volume(), new VolumeKind(copy.scheme(), null, sites));
+    }
+}

@@ -1,0 +1,5 @@
+/** The rules and queries that walk the runs of a bucket and move them into new extents, for conversions and packing. */
+@NullMarked
+package io.coffer.metaserver.state.rewrite;
+
+import org.jspecify.annotations.NullMarked;
