@@ -4,11 +4,15 @@ import { untilSignedIn } from "./expiry";
 export const base = new URL(".", location.href).href;
 
 /** Other sites cannot send this header, so the server accepts the session's cookie only together with it. */
-export const SESSION_HEADER = { "X-Coffer-Session": "none" };
+export const SESSION = "x-coffer-session";
 
-/** From now on the server refuses the cookie of anybody else, such as a person who signs in in another tab. */
-export function expectHolder(holder: string) {
-  SESSION_HEADER["X-Coffer-Session"] = holder;
+export const NO_SESSION = "none";
+
+/** Names the session of this page. The server refuses the cookie of any other, such as that of a person in another tab. */
+export const SESSION_HEADER = { [SESSION]: NO_SESSION };
+
+export function expectSession(id: string) {
+  SESSION_HEADER[SESSION] = id;
 }
 
 /** The permission that a request needs. The server can explain why it was denied. */
@@ -46,5 +50,6 @@ export async function send(request: Request): Promise<Response> {
       return response;
     }
     await untilSignedIn();
+    request.headers.set(SESSION, SESSION_HEADER[SESSION]);
   }
 }

@@ -1,12 +1,12 @@
 import { Affix, Button, Modal, Stack, Text } from "@mantine/core";
 import { LogIn } from "lucide-react";
 import { useCallback, useEffect, useState } from "react";
-import { admin, answer } from "../api/admin";
+import type { Schema } from "../api/admin";
 import { resumeRequests } from "../api/expiry";
+import { expectSession } from "../api/http";
 import { common } from "../ui/texts";
-import { lastHolder } from "./holder";
+import { lastSession, useNewsOfOtherTabs } from "./lastSession";
 import { SignIn } from "./SignIn";
-import { useNewsOfOtherTabs } from "./tabs";
 import { t } from "./texts";
 import { useSession } from "./useSession";
 
@@ -17,13 +17,14 @@ export default function SignInAgain() {
   const { holder, sender } = useSession();
   const [shown, setShown] = useState(true);
   const proceed = useCallback(
-    (signedIn: { holder: string }) => (signedIn.holder === holder ? resumeRequests() : location.reload()),
+    (signedIn: Schema["BrowserSession"]) => {
+      if (signedIn.holder !== holder) return location.reload();
+      expectSession(signedIn.id);
+      resumeRequests();
+    },
     [holder],
   );
-  const look = useCallback(() => {
-    const latest = admin.GET("/v1/session", { headers: { "X-Coffer-Session": lastHolder.get() } });
-    answer(latest).then(proceed, () => undefined);
-  }, [proceed]);
+  const look = useCallback(() => void lastSession.fetch().then(proceed, () => undefined), [proceed]);
   useEffect(look, [look]);
   useNewsOfOtherTabs("signed-in", look);
   return shown ? (

@@ -5,10 +5,9 @@ import { type ChangeEvent, useState } from "react";
 import { admin, answer, type Schema } from "../api/admin";
 import { isRefusal } from "../api/http";
 import { causeOf } from "../ui/Failure";
-import { lastHolder } from "./holder";
+import { lastSession } from "./lastSession";
 import { NewPassword } from "./NewPassword";
 import { remembered } from "./remembered";
-import { tellOtherTabs } from "./tabs";
 import { t } from "./texts";
 
 export type Method = "password" | "key" | "directory";
@@ -34,10 +33,9 @@ export function SignInForm({ method, previous, onDone }: Props) {
     mutationFn: () => answer(admin.POST("/v1/session", { body: bodies[method] })),
     gcTime: 0,
     onSuccess: (session) => {
-      lastHolder.set(session.holder);
+      lastSession.begin(session.id);
       remembered.set("method", method);
       if (method === "password") remembered.set("account", account);
-      tellOtherTabs("signed-in");
       onDone(session);
     },
     onError: (error) => isRefusal(error, "PasswordChangeRequired") && setNewPassword((typed) => typed ?? ""),

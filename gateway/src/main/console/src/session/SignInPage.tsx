@@ -5,8 +5,8 @@ import { queries } from "../api/queries";
 import { useBranding } from "../branding/useBranding";
 import { Failure } from "../ui/Failure";
 import { Frame } from "./Frame";
+import { useNewsOfOtherTabs } from "./lastSession";
 import { SignIn } from "./SignIn";
-import { useNewsOfOtherTabs } from "./tabs";
 import { t } from "./texts";
 
 const refresh = () => void queries.invalidateQueries();

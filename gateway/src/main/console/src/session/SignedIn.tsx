@@ -2,9 +2,8 @@ import { useQuery } from "@tanstack/react-query";
 import { lazy, type ReactNode, Suspense, useEffect } from "react";
 import { admin, answer } from "../api/admin";
 import { useSessionExpired } from "../api/expiry";
-import { expectHolder } from "../api/http";
-import { lastHolder } from "./holder";
-import { useNewsOfOtherTabs } from "./tabs";
+import { expectSession, NO_SESSION, SESSION, SESSION_HEADER } from "../api/http";
+import { lastSession, useNewsOfOtherTabs } from "./lastSession";
 import { SessionContext, useSession } from "./useSession";
 
 const SignInPage = lazy(() => import("./SignInPage"));
@@ -12,13 +11,10 @@ const SignInAgain = lazy(() => import("./SignInAgain"));
 const ProviderReturn = lazy(() => import("./ProviderReturn"));
 
 /** A page stays with its first person, even if another one signs in in another tab. */
-let holderOfPage: string | undefined;
-
 async function fetchSession() {
-  const headers = { "X-Coffer-Session": holderOfPage ?? lastHolder.get() };
-  const session = await answer(admin.GET("/v1/session", { headers }));
-  holderOfPage ??= session.holder;
-  expectHolder(holderOfPage);
+  if (SESSION_HEADER[SESSION] !== NO_SESSION) return answer(admin.GET("/v1/session"));
+  const session = await lastSession.fetch();
+  expectSession(session.id);
   return session;
 }
 

@@ -1,8 +1,7 @@
 import { admin, answer } from "../api/admin";
 import { base } from "../api/http";
-import { lastHolder } from "./holder";
+import { lastSession } from "./lastSession";
 import { remembered } from "./remembered";
-import { tellOtherTabs } from "./tabs";
 import { t } from "./texts";
 
 /** Holds the address to which this tab returns from the provider, or `POPUP`. */
@@ -38,9 +37,8 @@ export async function returnFromProvider() {
   const state = query.get("state");
   if (!state || state !== sessionStorage.getItem(STATE)) throw new Error(t.notBegunHere);
   const body = { code, state, issuer: query.get("iss") ?? undefined };
-  lastHolder.set((await answer(admin.POST("/v1/session", { body }))).holder);
+  lastSession.begin((await answer(admin.POST("/v1/session", { body }))).id);
   remembered.set("signed-out", "");
-  tellOtherTabs("signed-in");
   leaveReturnPage();
 }
 

@@ -8,8 +8,7 @@ import type { Place } from "./objects";
 const MAX_URL = 7500;
 
 function urlOf(bucket: string, route: string, query: string[][]): string {
-  const holder = ["x-coffer-session", SESSION_HEADER["X-Coffer-Session"]];
-  const parameters = [holder, ...query].flatMap(([name, value]) =>
+  const parameters = [...Object.entries(SESSION_HEADER), ...query].flatMap(([name, value]) =>
     value === undefined ? [] : [`${name}=${encodeURIComponent(value)}`],
   );
   return `${base}v1/buckets/${encodeURIComponent(bucket)}/${route}?${parameters.join("&")}`;

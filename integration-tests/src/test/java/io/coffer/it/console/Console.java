@@ -68,7 +68,7 @@ public final class Console implements AutoCloseable {
             blank.route(base, route -> route.fulfill(new Route.FulfillOptions().setContentType("text/html")));
             blank.navigate(base);
             blank.evaluate(
-                    "session => localStorage.setItem('coffer-holder ' + location.href, JSON.parse(session).holder)",
+                    "session => localStorage.setItem('coffer-session ' + location.href, JSON.parse(session).id)",
                     response.text());
         }
         return this;

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.RequestOptions;
@@ -169,11 +170,27 @@ final class SignInIT {
             assertThat(console.go("/buckets").button("Sign in")).isVisible();
 
             signIn(console, "eve", "first password");
-            choose(console, "eve@root", "Sign out");
-            assertThat(console.button("Sign in")).isVisible();
+            assertThat(console.button("Signed in as eve@root")).isVisible();
+            // The browser is closed without a sign-out, and its next user opens a page of hers.
+            console.page().navigate("about:blank");
+            console.page().context().clearCookies();
             setCookieOfEve(console);
-            console.page().reload();
-            assertThat(console.button("Sign in")).isVisible();
+            assertThat(console.go("/buckets").button("Sign in")).isVisible();
+        }
+    }
+
+    @Test
+    void tabsFollowASignInAndASignOut() {
+        createUser("dan", false);
+        try (Console console = CHROMIUM.open(store.admin()).go("/buckets");
+                Page other = console.page().context().newPage()) {
+            other.navigate(store.admin().toString());
+            assertThat(other.getByLabel("Access key")).isVisible();
+            signIn(console, "dan", "first password");
+            assertThat(other.getByLabel("Signed in as dan@root")).isVisible();
+
+            choose(console, "dan@root", "Sign out");
+            assertThat(other.getByLabel("Account")).isVisible();
         }
     }
 

@@ -20,7 +20,6 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -29,13 +28,13 @@ import org.jspecify.annotations.Nullable;
  * signed in, and ends with them. Thread-safe.
  */
 public final class BrowserSessions {
-    /** Other origins cannot send this header. Its value is {@link #ANY_HOLDER}, or the {@link SignedIn#holder} that the page expects. */
+    /** Other origins cannot send this header. Its value is {@link #ANY_SESSION}, or the {@link SignedIn#id} that the page expects. */
     public static final String HEADER = "X-Coffer-Session";
 
-    /** The query parameter that names the expected holder in a download, which cannot send the header. */
+    /** The query parameter that names the expected session in a download, which cannot send the header. */
     public static final String PARAMETER = "x-coffer-session";
 
-    private static final String ANY_HOLDER = "cookie";
+    private static final String ANY_SESSION = "cookie";
 
     /** Browsers drop cookies of more than 4,096 bytes. */
     private static final int MAX_TOKEN = 3900;
@@ -149,24 +148,22 @@ public final class BrowserSessions {
                         RequestError.ACCESS_DENIED, "The user, its account or its tenant is disabled."));
     }
 
-    /** The session of a request. NotSignedIn unless its cookies have exactly one holder that fits the {@link #HEADER}. */
-    public SignedIn require(Headers headers, boolean secure) throws RequestException {
-        return require(headers, headers.first(HEADER), secure);
-    }
-
-    /** The session of the given holder, or of any one holder if that is null. */
-    public SignedIn require(Headers headers, @Nullable String holder, boolean secure) throws RequestException {
-        String expected = Objects.requireNonNullElse(holder, ANY_HOLDER);
-        Map<String, SignedIn> byHolder = new HashMap<>();
-        List<String> sent = cookie.in(headers, secure);
+    /**
+     * The session of a request, or NotSignedIn.
+     *
+     * @param id the {@link SignedIn#id} that the request names. Without one, its cookies must have exactly one holder
+     */
+    public SignedIn require(Headers headers, @Nullable String id, boolean secure) throws RequestException {
+        List<String> sent = cookie.in(headers, secure).stream()
+                .filter(token -> id == null || id.equals(ANY_SESSION) || belongsTo(token, id))
+                .toList();
         if (sent.size() > MAX_COOKIES) {
             // Ignoring the surplus would let another page of this host hide the person's own cookie behind its own.
             throw new RequestException(RequestError.NOT_SIGNED_IN).because("the request has too many session cookies");
         }
+        Map<String, SignedIn> byHolder = new HashMap<>();
         for (String token : sent) {
-            open(token)
-                    .filter(found -> expected.equals(ANY_HOLDER) || expected.equals(found.holder()))
-                    .ifPresent(found -> byHolder.putIfAbsent(found.holder(), found));
+            open(token).ifPresent(found -> byHolder.putIfAbsent(found.holder(), found));
         }
         if (byHolder.size() > 1) {
             throw new RequestException(RequestError.NOT_SIGNED_IN)
@@ -175,6 +172,12 @@ public final class BrowserSessions {
         return byHolder.values().stream()
                 .findFirst()
                 .orElseThrow(() -> new RequestException(RequestError.NOT_SIGNED_IN));
+    }
+
+    private boolean belongsTo(String token, String id) {
+        return tokens.open(token, SessionTokens.Use.BROWSER)
+                .filter(session -> session.accessKey().equals(id))
+                .isPresent();
     }
 
     private Optional<SignedIn> open(String token) throws RequestException {

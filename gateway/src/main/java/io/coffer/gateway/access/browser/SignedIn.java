@@ -12,6 +12,11 @@ import io.coffer.gateway.core.sender.Identity;
  * @param token the value of the cookie
  */
 public record SignedIn(Session session, Identity.Signed identity, String token) {
+    /** Names this sign-in. It is no secret, and renewals keep it. */
+    public String id() {
+        return session.accessKey();
+    }
+
     /** Names the person and key. It stays the same when they sign in again. */
     public String holder() {
         Lineage lineage = session.lineage();
@@ -20,6 +25,6 @@ public record SignedIn(Session session, Identity.Signed identity, String token) 
 
     @Override
     public String toString() {
-        return "SignedIn[" + session.accessKey() + "]";
+        return "SignedIn[" + id() + "]";
     }
 }

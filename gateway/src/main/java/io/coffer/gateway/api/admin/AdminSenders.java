@@ -31,9 +31,10 @@ record AdminSenders(AdminParts parts) {
             return parts.authenticator().authenticate(request, parts.clock().millis());
         }
         requireOwnSite(headers);
-        SignedIn session = headers.contains(BrowserSessions.HEADER)
-                ? parts.browsers().require(headers, secure)
-                : parts.browsers().require(headers, request.query().first(BrowserSessions.PARAMETER), secure);
+        String id = headers.contains(BrowserSessions.HEADER)
+                ? headers.first(BrowserSessions.HEADER)
+                : request.query().first(BrowserSessions.PARAMETER);
+        SignedIn session = parts.browsers().require(headers, id, secure);
         browser.uses(session);
         return new Authentication(session.identity(), PayloadCheck.UNSIGNED, Authenticator.ofSession(headers));
     }

@@ -90,7 +90,8 @@ public final class SessionS3 implements FrontEnd {
                 throw notOfPage();
             }
             return new Authentication(
-                    sessions.require(request.headers(), secure).identity(),
+                    sessions.require(request.headers(), request.headers().first(BrowserSessions.HEADER), secure)
+                            .identity(),
                     PayloadDeclaration.withoutKey(request),
                     Authenticator.ofSession(request.headers()));
         }

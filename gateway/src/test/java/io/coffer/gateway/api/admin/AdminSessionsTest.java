@@ -16,7 +16,6 @@ import io.coffer.gateway.access.browser.SignedIn;
 import io.coffer.gateway.access.identity.Caller;
 import io.coffer.gateway.api.s3.FakeExchange;
 import io.coffer.gateway.core.error.RequestException;
-import io.coffer.gateway.core.header.UriEncoding;
 import io.coffer.gateway.core.http.Headers;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -100,19 +99,20 @@ final class AdminSessionsTest extends TenantsFixture {
     void aCookieThatAnotherPageOfTheHostHasSetDoesNotReplaceThePerson() {
         String name = browsers.cookie().name() + '=';
         cookie = signIn(ANN);
-        String holder = call("GET session").get("holder").asString();
+        String id = call("GET session").get("id").asString();
         String tossed = name + signIn(LAB);
         String both = tossed + "; " + name + cookie;
 
-        String download = "/v1/buckets/none/object?key=k&x-coffer-session=" + UriEncoding.component(holder);
+        String download = "/v1/buckets/none/object?key=k&x-coffer-session=" + id;
         refused(ofBrowser("GET", download, "", "Cookie", tossed), 401, "NotSignedIn");
         refused(ofBrowser("GET", download, "", "Cookie", both), 404, "NoSuchBucket");
 
         refused(ofBrowser("GET", "/v1/whoami", "", HEADER, "cookie", "Cookie", both), 401, "NotSignedIn");
         String many = (tossed + "; ").repeat(8) + name + cookie;
         refused(ofBrowser("GET", "/v1/whoami", "", HEADER, "cookie", "Cookie", many), 401, "NotSignedIn");
-        refused(ofBrowser("GET", "/v1/whoami", "", HEADER, holder, "Cookie", tossed), 401, "NotSignedIn");
-        assertThat(ofBrowser("GET", "/v1/whoami", "", HEADER, holder, "Cookie", both)
+        refused(ofBrowser("GET", "/v1/whoami", "", HEADER, id, "Cookie", tossed), 401, "NotSignedIn");
+        refused(ofBrowser("GET", "/v1/whoami", "", HEADER, id, "Cookie", name + signIn(ANN)), 401, "NotSignedIn");
+        assertThat(ofBrowser("GET", "/v1/whoami", "", HEADER, id, "Cookie", many)
                         .text())
                 .contains("user/ann");
         assertThat(ofBrowser("GET", "/v1/whoami", "", HEADER, "cookie", "Cookie", name + "junk; " + name + cookie)
@@ -152,7 +152,7 @@ final class AdminSessionsTest extends TenantsFixture {
         String other = signIn(ANN);
         String first = signIn(ANN);
         Headers request = Headers.of("Cookie", browsers.cookie().name() + '=' + first);
-        SignedIn seenElsewhere = elsewhere.require(request, false);
+        SignedIn seenElsewhere = elsewhere.require(request, null, false);
         cookie = first;
         cookie = cookieOf(send("POST session/renew"));
 
@@ -161,7 +161,7 @@ final class AdminSessionsTest extends TenantsFixture {
         assertThat(List.of(first, cookie)).noneMatch(this::works);
         assertThat(works(other)).isTrue();
         assertThatThrownBy(() -> elsewhere.renew(seenElsewhere)).hasMessageContaining("Sign in again");
-        assertThatThrownBy(() -> elsewhere.require(request, false)).hasMessageContaining("Sign in again");
+        assertThatThrownBy(() -> elsewhere.require(request, null, false)).hasMessageContaining("Sign in again");
     }
 
     @Test

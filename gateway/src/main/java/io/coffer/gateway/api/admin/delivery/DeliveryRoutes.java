@@ -5,6 +5,7 @@ import static io.coffer.gateway.api.admin.route.Access.OPERATIONS;
 import static io.coffer.gateway.api.admin.route.Access.READ_ONLY;
 import static io.coffer.gateway.api.admin.route.Route.route;
 
+import io.coffer.gateway.access.browser.BrowserSessions;
 import io.coffer.gateway.api.admin.route.AdminParts;
 import io.coffer.gateway.api.admin.route.AdminScopeCheck;
 import io.coffer.gateway.api.admin.route.Field;
@@ -34,6 +35,8 @@ public final class DeliveryRoutes {
 
     private static List<Route> host(HostOperations hosts, Downloads downloads, Archives archives) {
         Field key = Field.name("key", "The key of the object.").needed();
+        Field session =
+                Field.text(BrowserSessions.PARAMETER, "Replaces the header X-Coffer-Session in a browser's link.");
         return List.of(
                 route(
                                 "GetDelivery",
@@ -70,7 +73,8 @@ public final class DeliveryRoutes {
                                 key,
                                 Field.name("versionId", "Default: the current version."),
                                 Field.flag(
-                                        "pdf", "Sends it for display as application/pdf, whatever its stored type is."))
+                                        "pdf", "Sends it for display as application/pdf, whatever its stored type is."),
+                                session)
                         .downloads(downloads::open),
                 route(
                                 "DownloadArchive",
@@ -82,7 +86,8 @@ public final class DeliveryRoutes {
                                 Field.names(
                                         "name",
                                         "Only these files and subfolders of the folder. A subfolder ends with a slash."),
-                                Field.flag("dryRun", "Checks the request, and sends no archive."))
+                                Field.flag("dryRun", "Checks the request, and sends no archive."),
+                                session)
                         .downloads(archives::open));
     }
 

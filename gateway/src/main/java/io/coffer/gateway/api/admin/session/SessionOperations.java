@@ -36,7 +36,10 @@ final class SessionOperations {
             Sender sender,
             @Meaning("Empty for a signed request.") String expires,
 
-            @Meaning("As the value of X-Coffer-Session, it refuses the cookie of anybody else.")
+            @Meaning("As the value of X-Coffer-Session, it refuses the cookie of any other session.")
+            String id,
+
+            @Meaning("Names the person and key. It stays the same when they sign in again.")
             String holder,
 
             @Meaning(
@@ -78,6 +81,7 @@ final class SessionOperations {
                 Sender.of(caller.identity()),
                 session.map(found -> Times.text(found.session().expiresMillis()))
                         .orElse(""),
+                session.map(SignedIn::id).orElse(""),
                 session.map(SignedIn::holder).orElse(""),
                 Offers.of(routes, caller, parts.identities().access()),
                 parts.s3Address().forSenderOf(request.signed().headers()),
