@@ -87,10 +87,12 @@ final class ObjectPieces implements AutoCloseable {
     }
 
     /** During a long download an extent may have been coded, converted or packed, and then deleted. */
-    private boolean hasMoved(ExtentSlice slice) throws RequestException {
+    private boolean hasMoved(ExtentSlice slice) {
         try {
             askForRuns();
-        } catch (IOException e) {
+        } catch (IOException | RequestException e) {
+            // The failure of the read says more.
+
             return false;
         }
         return runs.getFirst() instanceof DataRun.ExtentRun(ExtentSlice now)
