@@ -15,6 +15,7 @@ import { Page, Section } from "../ui/Page";
 import { menuColumn } from "../ui/RowMenu";
 import { common } from "../ui/texts";
 import { Name, State } from "../ui/values";
+import { Conversions } from "./Conversions";
 import { Defaults } from "./Defaults";
 import { DefinitionFields } from "./DefinitionFields";
 import { type Definition, definitionOf, optionsOf } from "./definition";
@@ -123,6 +124,7 @@ export default function Protection() {
             >
               <Defaults defaults={current} />
             </Section>
+            <Conversions policies={names} />
             <Section
               title={t.planner}
               description={t.plannerText}

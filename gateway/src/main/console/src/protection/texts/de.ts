@@ -4,7 +4,17 @@ import type { en } from "./en";
 export const de: typeof en = {
   protection: "Datensicherheit",
   protectionText:
-    "Eine Richtlinie legt fest, wie Objekte kopiert oder mit Erasure Coding geschützt werden. Ein Bucket erhält sie beim Anlegen und behält sie.",
+    "Eine Richtlinie legt fest, wie Objekte kopiert oder mit Erasure Coding geschützt werden. Ein Bucket erhält sie beim Anlegen und kann auf eine andere umgestellt werden.",
+  conversions: "Umstellungen",
+  conversionsText: "Neue Daten folgen der neuen Richtlinie eines Buckets sofort, vorhandene Objekte im Hintergrund.",
+  noConversions: "Kein Bucket wurde umgestellt.",
+  convertBucket: "Bucket umstellen",
+  convert: "Umstellen",
+  bucket: "Bucket",
+  rewritten: "Neu geschrieben",
+  converted: "Fertig",
+  blocked: "Blockiert",
+  checkedOf: (done, total) => `${done} von ${total} geprüft`,
   policies: "Schutzrichtlinien",
   policy: "Richtlinie",
   noPolicies: "Keine Richtlinien",

@@ -3,7 +3,17 @@ import { count, plural } from "../../language/format";
 export const en = {
   protection: "Protection",
   protectionText:
-    "A policy defines how objects are replicated or erasure-coded. A bucket gets its policy when it is created, and keeps it.",
+    "A policy defines how objects are replicated or erasure-coded. A bucket gets its policy when it is created, and can be converted to another.",
+  conversions: "Conversions",
+  conversionsText: "New data follow a bucket's new policy at once, and existing objects in the background.",
+  noConversions: "No bucket has been converted.",
+  convertBucket: "Convert a bucket",
+  convert: "Convert",
+  bucket: "Bucket",
+  rewritten: "Rewritten",
+  converted: "Done",
+  blocked: "Blocked",
+  checkedOf: (done: string, total: string) => `${done} of ${total} checked`,
   policies: "Protection policies",
   policy: "Policy",
   noPolicies: "No policies",

@@ -4,7 +4,17 @@ import type { en } from "./en";
 export const ko: typeof en = {
   protection: "데이터 보호",
   protectionText:
-    "정책은 객체를 복제하거나 이레이저 코딩하는 방식을 정합니다. 버킷은 만들 때 정책을 받고 계속 유지합니다.",
+    "정책은 객체를 복제하거나 이레이저 코딩하는 방식을 정합니다. 버킷은 생성될 때 정책을 받으며, 나중에 다른 정책으로 변환할 수 있습니다.",
+  conversions: "변환",
+  conversionsText: "새 데이터에는 버킷의 새 정책이 즉시 적용되고, 기존 객체는 백그라운드에서 변환됩니다.",
+  noConversions: "변환된 버킷이 없습니다.",
+  convertBucket: "버킷 변환",
+  convert: "변환",
+  bucket: "버킷",
+  rewritten: "다시 쓴 용량",
+  converted: "완료",
+  blocked: "차단됨",
+  checkedOf: (done, total) => `${total} 중 ${done} 확인됨`,
   policies: "보호 정책",
   policy: "정책",
   noPolicies: "정책이 없습니다",
