@@ -2,16 +2,21 @@ package io.coffer.metaserver.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.FailureDomain;
+import io.coffer.common.cluster.FailureDomains;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.erasure.ErasureCode;
+import io.coffer.common.erasure.PackIndex;
 import io.coffer.common.erasure.Striping;
+import io.coffer.common.id.ExtentId;
 import io.coffer.common.id.GroupId;
 import io.coffer.common.metadata.Reply;
 import io.coffer.common.metadata.bucket.Bucket;
 import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.PolicyChange;
 import io.coffer.common.metadata.object.DataRun;
 import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.metadata.object.ObjectCommand;
@@ -19,6 +24,8 @@ import io.coffer.common.metadata.object.ObjectQuery;
 import io.coffer.common.metadata.object.ObjectReply;
 import io.coffer.common.metadata.object.VersionSelector;
 import io.coffer.common.metadata.object.Window;
+import io.coffer.common.metadata.rewrite.RewriteCommand;
+import io.coffer.common.metadata.rewrite.RunReplacement;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.common.metadata.standin.ReplaceStandIn;
 import io.coffer.gateway.store.metadata.MetadataService;
@@ -29,6 +36,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -37,6 +45,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -50,6 +59,11 @@ final class Ledger implements Interceptor {
     private final Map<String, byte[]> announced = new HashMap<>();
     private final Map<String, List<Extent>> objects = new LinkedHashMap<>();
     private final Set<String> deleted = new HashSet<>();
+
+    /** The stored bytes of the objects by their origin, and the index that each pack must have. */
+    private final Map<Long, byte[]> origins = new HashMap<>();
+
+    private final Map<ExtentId, PackIndex> packs = new HashMap<>();
     private int keys;
     private long changes;
 
@@ -126,10 +140,63 @@ final class Ledger implements Interceptor {
                             .filter(key -> extents(key).stream()
                                     .anyMatch(extent -> extent.slice().extent().equals(replace.standIn())))
                             .forEach(this::look);
+                case RewriteCommand.ReplaceRuns replace -> moved(replace);
                 default -> {}
             }
         }
         return answer;
+    }
+
+    /** A move lowers no protection: its new volume tolerates as many lost disks, and that of a pack also as many lost racks as copies do. */
+    private void moved(RewriteCommand.ReplaceRuns replace) {
+        List<ExtentSlice> successors = replace.replacements().stream()
+                .map(RunReplacement::successor)
+                .distinct()
+                .toList();
+        for (ExtentSlice successor : successors) {
+            Volume volume = metadata.map().volumes().get(successor.volume());
+            assertThat(volume.scheme().losses()).isEqualTo(policy.large().losses());
+            if (replace.isNew() && successor.packing() != null) {
+                packs.put(
+                        successor.extent(),
+                        new PackIndex(successors.stream()
+                                .map(slice -> new PackIndex.Entry(
+                                        slice.origin(), slice.packStart(), (int) slice.extentLength()))
+                                .toList()));
+                assertThat(tolerableRacks(volume))
+                        .as("lost racks that %s tolerates", volume)
+                        .isGreaterThanOrEqualTo(metadata.map().volumes().values().stream()
+                                .filter(other -> other.scheme().equals(policy.small()))
+                                .mapToInt(this::tolerableRacks)
+                                .min()
+                                .orElseThrow());
+            }
+        }
+        keys().forEach(this::look);
+    }
+
+    private int tolerableRacks(Volume volume) {
+        List<Long> racks = volume.members().stream()
+                .collect(Collectors.groupingBy(
+                        member -> FailureDomains.name(
+                                FailureDomain.RACK, metadata.map().nodes().get(member.node())),
+                        Collectors.counting()))
+                .values()
+                .stream()
+                .sorted(Comparator.reverseOrder())
+                .toList();
+        int lost = 0;
+        for (long members = racks.getFirst(); members <= volume.scheme().losses(); members += racks.get(lost)) {
+            lost++;
+        }
+        return lost;
+    }
+
+    private byte[] pack(ExtentSlice slice) {
+        PackIndex index = packs.get(slice.extent());
+        ByteBuffer pack = ByteBuffer.allocate((int) slice.lengthOnDisks()).put(index.encode());
+        index.entries().forEach(entry -> pack.put(entry.start(), origins.get(entry.origin())));
+        return pack.array();
     }
 
     private void look(String key) {
@@ -139,13 +206,19 @@ final class Ledger implements Interceptor {
         for (DataRun run : find(key, 0, bytes.length).runs()) {
             ExtentSlice slice = ((DataRun.ExtentRun) run).slice();
             Volume volume = metadata.map().volumes().get(slice.volume());
-            if (!VolumeKind.of(volume).equals(policy.kindFor(slice.extentLength()))) {
+            // Rewriting checks the layout once the bucket was converted.
+            boolean isConverted = !metadata.bucket(bucket.name()).policyChange().equals(PolicyChange.NONE);
+            if (!isConverted
+                    && !VolumeKind.of(volume)
+                            .equals(policy.kindFor(slice.packing() == null ? slice.extentLength() : Long.MAX_VALUE))) {
                 assertThat(standIns())
                         .as("what waits to be coded, with an extent in %s", volume)
                         .anyMatch(standIn -> standIn.extent().equals(slice.extent()));
             }
             int end = position + (int) slice.length();
-            extents.add(new Extent(slice, chunks(Arrays.copyOfRange(bytes, position, end), volume.scheme())));
+            byte[] stored = Arrays.copyOfRange(bytes, position, end);
+            origins.put(slice.origin(), stored);
+            extents.add(new Extent(slice, chunks(slice.packing() == null ? stored : pack(slice), volume.scheme())));
             position = end;
         }
         objects.put(key, extents);

@@ -30,6 +30,7 @@ final class RepairRun implements AutoCloseable {
 
     private final Random random;
     private final Losses losses;
+    private final Rewriting rewriting;
     private final Shortages shortages;
 
     /** Of a thousand events, how many are troubles. Some faults need many of them, and others need time between them. */
@@ -51,6 +52,7 @@ final class RepairRun implements AutoCloseable {
                 new SimulatedGateway(cluster, 8 << 20));
         invariants = new Invariants(cluster);
         losses = new Losses(cluster, gateways);
+        rewriting = new Rewriting(cluster, gateways);
         shortages = new Shortages(cluster);
         calm();
     }
@@ -113,12 +115,13 @@ final class RepairRun implements AutoCloseable {
             return;
         }
         String key = keys.get(random.nextInt(keys.size()));
-        switch (keys.size() > MAX_OBJECTS ? 0 : random.nextInt(16)) {
+        switch (keys.size() > MAX_OBJECTS ? 0 : random.nextInt(19)) {
             case 0 -> gateway.delete(key);
             case 1 -> gateway.copy(key);
             case 2, 3 -> gateway.read(key, false);
             case 4, 5, 6 -> readUndisturbed(gateway, key);
             case 7, 8, 9 -> gateway.codeStandIn();
+            case 10, 11, 12 -> rewriting.step(gateway);
             default -> write(gateway);
         }
     }
@@ -273,6 +276,7 @@ final class RepairRun implements AutoCloseable {
         if (!isWhole) {
             return false;
         }
+        rewriting.finish(invariants::check);
         for (int left = cluster.ledger.standIns().size(); left > 0; left--) {
             // A gateway avoids for a while what has failed it.
             network.time.advance(Duration.ofSeconds(20));

@@ -1,5 +1,7 @@
 package io.coffer.metaserver.background;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.coffer.common.chunk.ChunkAddress;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Volume;
@@ -8,6 +10,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.VersionId;
 import io.coffer.common.io.BufferPool;
 import io.coffer.common.io.PooledBuffer;
+import io.coffer.common.job.Step;
 import io.coffer.common.metadata.Refusal;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.Reply;
@@ -24,14 +27,17 @@ import io.coffer.gateway.core.http.ResponseSink;
 import io.coffer.gateway.core.response.S3Response;
 import io.coffer.gateway.store.extent.ChunkPlaces;
 import io.coffer.gateway.store.extent.StandInCoder;
+import io.coffer.gateway.store.metadata.BucketCache;
 import io.coffer.gateway.store.metadata.ClusterMapCache;
 import io.coffer.gateway.store.metadata.DegradedWrites;
 import io.coffer.gateway.store.metadata.MemberHealth;
 import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.gateway.store.object.BucketService;
 import io.coffer.gateway.store.object.ObjectReader;
 import io.coffer.gateway.store.object.ObjectWriter;
 import io.coffer.gateway.store.object.StoredBody;
 import io.coffer.gateway.store.payload.ObjectBody;
+import io.coffer.gateway.store.rewrite.Rewrites;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -59,6 +65,8 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
     private MetricSet metrics = new MetricSet();
     private ObjectWriter writer;
     private StandInCoder coder;
+    private Rewrites rewrites;
+    private Step converter;
 
     SimulatedGateway(SimulatedCluster cluster, long extentLimit) {
         this.cluster = cluster;
@@ -84,6 +92,14 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
                 () -> random,
                 new ObjectWriter.Settings(0, extentLimit, cluster.policy.name()));
         coder = writer.standInCoder(metadata);
+        rewrites = new Rewrites(
+                metadata,
+                places.maps(),
+                new BucketService(metadata, new BucketCache(metadata, clock)),
+                writer,
+                Runnable::run,
+                clock);
+        converter = rewrites.conversion(() -> hash -> true);
         dead = false;
     }
 
@@ -168,6 +184,38 @@ final class SimulatedGateway extends SimulatedNetwork.Host {
                 network.tally.saw(Tally.Seen.STAND_IN_CODED);
             }
         });
+    }
+
+    /** Takes some steps of the conversion. */
+    void convert() {
+        serve(() -> rewrite(converter, "coffer.conversion.rewritten.bytes", Tally.Seen.CONVERTED));
+    }
+
+    /** Takes some steps of a new sweep, for which objects are cold at once. */
+    void pack() {
+        serve(() -> rewrite(
+                rewrites.packing(() -> hash -> true, Duration.ZERO),
+                "coffer.packing.rewritten.bytes",
+                Tally.Seen.PACKED));
+    }
+
+    private void rewrite(Step job, String metric, Tally.Seen seen) throws RequestException {
+        long before = rewrites.metrics().value(metric);
+        try {
+            for (int steps = 1; job.run() == Step.Progress.MORE && steps < 8; steps++) {
+                network.tally.event();
+            }
+        } catch (RequestException | RuntimeException e) {
+            throw e;
+        } catch (RefusedException e) {
+            // The bucket has got another policy, or the copy took too long.
+            assertThat(e.refusal()).isIn(Refusal.SOURCE_CHANGED, Refusal.EXTENT_TOO_OLD);
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
+        if (rewrites.metrics().value(metric) > before) {
+            network.tally.saw(seen);
+        }
     }
 
     /** Reads an object or any range of it. Whatever arrives must be right, even if the rest doesn't arrive. */

@@ -13,6 +13,8 @@ final class Tally {
         HEALTHY,
         READ_REBUILT,
         STAND_IN_CODED,
+        CONVERTED,
+        PACKED,
         LATE_COMMIT,
         DISK_LOST,
         NODE_LOST,
