@@ -35,7 +35,7 @@ public final class RoleCommands {
     private RoleCommands() {}
 
     /** What the three share. */
-    abstract static class Role<C extends Record> implements Callable<Integer> {
+    abstract static class Role<C extends Record, P extends RoleProcess> implements Callable<Integer> {
         private final Class<C> type;
 
         @Option(
@@ -48,8 +48,19 @@ public final class RoleCommands {
             this.type = type;
         }
 
-        abstract RoleProcess start(C config, ProcessEnvironment environment)
+        abstract P start(C config, ProcessEnvironment environment)
                 throws StartException, IOException, InterruptedException;
+
+        /** Applies changes of the configuration file until the process ends, if the role can do so. */
+        void follow(String file, C started, P process) throws InterruptedException {}
+
+        final C load() throws ConfigException {
+            return ConfigLoader.load(
+                    type,
+                    file == null
+                            ? ConfigSource.ofEnvironment(System.getenv(), ServerCommand.OTHER_VARIABLES)
+                            : ConfigSource.ofFile(file, System.getenv(), ServerCommand.OTHER_VARIABLES));
+        }
 
         @Override
         public Integer call() throws InterruptedException {
@@ -57,23 +68,22 @@ public final class RoleCommands {
             Map<String, String> environment = System.getenv();
             C config;
             try {
-                config = ConfigLoader.load(
-                        type,
-                        file == null
-                                ? ConfigSource.ofEnvironment(environment, ServerCommand.OTHER_VARIABLES)
-                                : ConfigSource.ofFile(file, environment, ServerCommand.OTHER_VARIABLES));
+                config = load();
             } catch (ConfigException | IllegalArgumentException e) {
                 System.err.println("coffer: " + e.getMessage());
                 return WRONG_USAGE;
             }
             RemovedNodeExit removal = new RemovedNodeExit(() -> System.exit(RemovedNodeExit.EXIT_CODE));
             try (StopSignal signal = StopSignal.listen(() -> removal.isTold() ? RemovedNodeExit.EXIT_CODE : DONE)) {
-                RoleProcess process = start(config, new ProcessEnvironment(environment, WallClock.SYSTEM, removal));
+                P process = start(config, new ProcessEnvironment(environment, WallClock.SYSTEM, removal));
                 signal.ends(process::close);
                 process.console()
                         .ifPresent(address ->
                                 LoggerFactory.getLogger(RoleCommands.class).info("console: {}/", address));
                 System.out.println("ready: " + process.endpoints());
+                if (file != null) {
+                    follow(file, config, process);
+                }
                 signal.awaitEnd();
                 return DONE;
             } catch (StartException | IOException e) {
@@ -93,13 +103,13 @@ public final class RoleCommands {
             name = "metaserver",
             description = "Run a metaserver of a cluster. It prints a line that begins with 'ready' when it can serve.",
             mixinStandardHelpOptions = true)
-    public static final class Metaserver extends Role<MetaserverConfig> {
+    public static final class Metaserver extends Role<MetaserverConfig, MetaserverProcess> {
         public Metaserver() {
             super(MetaserverConfig.class);
         }
 
         @Override
-        RoleProcess start(MetaserverConfig config, ProcessEnvironment environment)
+        MetaserverProcess start(MetaserverConfig config, ProcessEnvironment environment)
                 throws StartException, IOException, InterruptedException {
             MetaserverProcess process = MetaserverProcess.start(config, environment);
             process.madeCredentials()
@@ -116,15 +126,24 @@ public final class RoleCommands {
             name = "dataserver",
             description = "Run a dataserver of a cluster. It prints a line that begins with 'ready' when it can serve.",
             mixinStandardHelpOptions = true)
-    public static final class Dataserver extends Role<DataserverConfig> {
+    public static final class Dataserver extends Role<DataserverConfig, DataserverProcess> {
         public Dataserver() {
             super(DataserverConfig.class);
         }
 
         @Override
-        RoleProcess start(DataserverConfig config, ProcessEnvironment environment)
+        DataserverProcess start(DataserverConfig config, ProcessEnvironment environment)
                 throws StartException, IOException, InterruptedException {
             return DataserverProcess.start(config, environment);
+        }
+
+        @Override
+        void follow(String file, DataserverConfig started, DataserverProcess process) throws InterruptedException {
+            AddedDisks added = new AddedDisks(file, started.disks(), () -> load().disks());
+            while (true) {
+                Thread.sleep(AddedDisks.PERIOD);
+                added.look(process::add);
+            }
         }
     }
 
@@ -133,13 +152,13 @@ public final class RoleCommands {
             name = "gateway",
             description = "Run a gateway of a cluster. It prints a line that begins with 'ready' when it can serve.",
             mixinStandardHelpOptions = true)
-    public static final class Gateway extends Role<GatewayConfig> {
+    public static final class Gateway extends Role<GatewayConfig, GatewayProcess> {
         public Gateway() {
             super(GatewayConfig.class);
         }
 
         @Override
-        RoleProcess start(GatewayConfig config, ProcessEnvironment environment)
+        GatewayProcess start(GatewayConfig config, ProcessEnvironment environment)
                 throws StartException, IOException, InterruptedException {
             return GatewayProcess.start(config, environment);
         }

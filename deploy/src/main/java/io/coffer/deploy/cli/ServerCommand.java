@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,6 @@ public final class ServerCommand implements Callable<Integer> {
     private static final int FAILED = 1;
     private static final int WRONG_USAGE = 2;
     private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
-    private static final Duration METADATA_LOOKS = Duration.ofSeconds(1);
 
     /** Volume members that lack nothing are compared within about a second. The start does not wait for real repair. */
     private static final Duration FIRST_COMPARISON = Duration.ofSeconds(5);
@@ -125,20 +125,26 @@ public final class ServerCommand implements Callable<Integer> {
         server.awaitFirstComparison(FIRST_COMPARISON);
         LOG.info("console: {}/", server.admin());
         System.out.println("ready: " + server.describeEndpoints());
-        if (config.directories().size() > 1) {
-            goOnWithoutFailedMetadata(server, environment, signal);
+        Optional<AddedDisks> added = Optional.ofNullable(file)
+                .map(name -> new AddedDisks(
+                        name, config.directories(), () -> config(environment).directories()));
+        if (config.directories().size() > 1 || added.isPresent()) {
+            watchDirectories(server, added, environment, signal);
         }
         signal.awaitEnd();
         return DONE;
     }
 
-    /** When the directory whose metadata are in use fails or hangs, the store is started again with those of another one: a pause of seconds. */
-    private static void goOnWithoutFailedMetadata(
-            CofferServer first, Map<String, String> environment, StopSignal signal)
+    /** Takes in added directories. When that of the metadata in use fails or hangs, the store is started again with another one: a pause of seconds. */
+    private static void watchDirectories(
+            CofferServer first, Optional<AddedDisks> added, Map<String, String> environment, StopSignal signal)
             throws StartException, InterruptedException {
         CofferServer server = first;
         while (true) {
-            Thread.sleep(METADATA_LOOKS);
+            Thread.sleep(AddedDisks.PERIOD);
+            if (added.isPresent()) {
+                added.get().look(server::add);
+            }
             server.takeBackHung();
             if (closeIfHung(server) || closeIfFailed(server)) {
                 server = server.startElsewhere(environment);

@@ -54,6 +54,7 @@ public final class DataserverProcess implements RoleProcess {
 
     private final CloseStack resources = new CloseStack();
     private final String reachedAt;
+    private final DataServer data;
 
     private DataserverProcess(DataserverConfig config, ProcessEnvironment environment)
             throws StartException, IOException, InterruptedException {
@@ -76,6 +77,7 @@ public final class DataserverProcess implements RoleProcess {
             DataserverRole role = new DataserverRole(context);
             Node self = node.node(reachedAt, "");
             DataServer data = open(config, role, self);
+            this.data = data;
             RemoteChunkStores stores = resources.add(node.chunkStores(map, data.chunks(), ChunkClientOptions.DEFAULT));
             NodeRegistration registration = new NodeRegistration(role.systemGroup(), data.chunks());
             learnEpochs(registration, node.identity().node());
@@ -151,6 +153,11 @@ public final class DataserverProcess implements RoleProcess {
         } catch (IOException e) {
             LOG.error("{} answers again, but cannot be used: {}", disk, e.getMessage());
         }
+    }
+
+    /** Makes a directory a disk. A directory that cannot be used is logged. */
+    public void add(String disk) throws IOException {
+        data.lookFor(DirectoryNames.canonical(disk));
     }
 
     /** Returns the map that says which disks are this node's, and where they were. */

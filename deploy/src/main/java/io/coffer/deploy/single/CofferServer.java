@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,6 +76,10 @@ public final class CofferServer implements AutoCloseable {
 
     private final CloseStack resources = new CloseStack();
     private final ServerConfig config;
+
+    /** The configured directories, and those that were added since. */
+    private final List<String> paths;
+
     private final GatewayEndpoints endpoints;
     private final RootCredentials root;
     private final MetaServer metadata;
@@ -96,6 +101,7 @@ public final class CofferServer implements AutoCloseable {
             List<HungDirectory> left)
             throws Exception {
         this.config = config;
+        this.paths = new CopyOnWriteArrayList<>(config.directories());
         this.hung = HungDirectory.among(config.directories(), left);
         this.directories = StoreDirectories.without(hung, config.directories());
         failedMetadata.ifPresent(directories::passOver);
@@ -196,7 +202,7 @@ public final class CofferServer implements AutoCloseable {
             }
             resources.add(MetadataMarks.start(meta, directories.all()));
             directories.founded();
-            metaserver.startBackups(gateway, config.directories(), storeKeys::belongings);
+            metaserver.startBackups(gateway, paths, storeKeys::belongings);
             this.endpoints = gateway.listen(
                     storeKeys.files(), resources.add(EventLoops.start("s3")), HungDirectory::withDeadline);
             gateway.logStartNotes();
@@ -279,15 +285,26 @@ public final class CofferServer implements AutoCloseable {
         for (HungDirectory one : List.copyOf(hung)) {
             directories.takeBack(one).ifPresent(directory -> {
                 hung.remove(one);
-                data.lookFor(directory.pathOf(StoreDirectory.DISK));
-                copies.add(directory);
+                use(directory);
             });
         }
     }
 
+    /** Makes an empty directory a disk, and gives it a copy of the metadata. */
+    public void add(String path) throws IOException {
+        use(directories.add(path));
+        paths.add(path);
+    }
+
+    private void use(StoreDirectory directory) {
+        data.lookFor(directory.pathOf(StoreDirectory.DISK));
+        copies.add(directory);
+    }
+
     /** Starts a store in the place of this one, which was closed, at the same addresses and with the metadata of another directory. */
     public CofferServer startElsewhere(Map<String, String> environment) throws StartException, InterruptedException {
-        ServerConfig same = config.withS3(new HostPort(config.s3().address().host(), s3().getPort()))
+        ServerConfig same = config.withDirectories(paths)
+                .withS3(new HostPort(config.s3().address().host(), s3().getPort()))
                 .withAdmin(new HostPort(config.admin().address().host(), admin().getPort()));
         return start(same, environment, AcceptedLosses.NONE, Optional.of(metadataDirectory), hung);
     }
@@ -359,7 +376,7 @@ public final class CofferServer implements AutoCloseable {
             long complete = askingCopies.call(meta::copies).stream()
                     .filter(copy -> copy.role() != CopySet.Role.BEHIND)
                     .count();
-            return complete >= config.directories().size() && !meta.isDamaged();
+            return complete >= paths.size() && !meta.isDamaged();
         } catch (IOException e) {
             return false;
         }

@@ -4,10 +4,12 @@ import io.coffer.common.id.ClusterId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.io.DamagedFileException;
 import io.coffer.common.io.FileSystem;
+import io.coffer.common.io.IsolatedCalls;
 import io.coffer.deploy.config.StartException;
 import io.coffer.metaserver.consensus.CopyChoice;
 import java.io.File;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +44,8 @@ final class StoreDirectories {
 
     /** Those that were empty at the start of an existing store, and whose disks may be mounted later with metadata. */
     private final Set<StoreDirectory> unseen = ConcurrentHashMap.newKeySet();
+
+    private final IsolatedCalls adding = new IsolatedCalls("added-directory", Duration.ofSeconds(2));
 
     /** Null in a new store. */
     private final @Nullable ClusterId cluster;
@@ -220,6 +224,24 @@ final class StoreDirectories {
         }
         LOG.info("{} answers again", hung.path());
         all.add(directory.get());
+        return directory;
+    }
+
+    /** Adds an empty directory while the store runs. Any other needs the checks of a start. */
+    StoreDirectory add(String path) throws IOException {
+        StoreDirectory directory = adding.call(() -> {
+            try {
+                StoreDirectory found = StoreDirectory.at(path);
+                if (!found.isNew() || found.isHalfFounded()) {
+                    throw new IOException("it has files of a store; restart the server to use it");
+                }
+                return found;
+            } catch (StartException e) {
+                throw new IOException(e.getMessage(), e);
+            }
+        });
+        unseen.add(directory);
+        all.add(directory);
         return directory;
     }
 

@@ -107,6 +107,35 @@ class MissingDiskIT {
         readWithout(a, all);
     }
 
+    @Test
+    void aDirectoryThatIsAddedToTheConfigurationIsUsedWithoutARestart() throws Exception {
+        Path a = temp.resolve("a");
+        Path b = temp.resolve("b");
+        Path config = Files.writeString(temp.resolve("coffer.yaml"), "directories: [%s]".formatted(a));
+        try (StoreProcess store = StoreProcess.start(List.of(), "--config", config.toString());
+                S3Client s3 = client(store.s3());
+                AdminClient admin = admin(store)) {
+            write(s3, 5);
+            Files.writeString(config, "directories: [%s, %s".formatted(a, b));
+            awaiting().until(() -> store.output().contains("new disks cannot be read from"));
+
+            Path foreign = Files.createDirectories(temp.resolve("home/photos")).getParent();
+            Files.writeString(config, "directories: [%s, %s, %s/, %s]".formatted(a, b, a, foreign));
+            awaiting()
+                    .untilAsserted(() -> assertThat(store.output())
+                            .contains("there is no such directory", "it overlaps with", "which is not Coffer's"));
+            assertThat(b).doesNotExist();
+
+            Files.createDirectory(b);
+            awaiting().until(() -> admin.list(Map.of(), "disks").size() == 2);
+            awaiting().until(() -> store.output().contains("has a copy of the metadata"));
+            write(s3, 5);
+            assertThat(store.stop()).isZero();
+        }
+        Files.move(a.resolve("meta"), temp.resolve("without"));
+        withStore(List.of(a, b), (store, s3) -> readAll(s3));
+    }
+
     /** Reads everything without the chunks of one directory. */
     private void readWithout(Path directory, List<Path> all) throws Exception {
         Files.move(directory.resolve("disk"), temp.resolve("without"));

@@ -1,0 +1,107 @@
+package io.coffer.deploy.cli;
+
+import io.coffer.common.config.ConfigException;
+import io.coffer.common.io.DirectoryNames;
+import io.coffer.common.io.IsolatedCalls;
+import java.io.File;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the directories that an operator adds to the configuration file of a running process. Used by one thread. */
+final class AddedDisks {
+    /** The time between two calls of {@link #look}. */
+    static final Duration PERIOD = Duration.ofSeconds(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(AddedDisks.class);
+
+    /** Reads the directories from the configuration as it is now. */
+    @FunctionalInterface
+    interface Source {
+        List<String> read() throws ConfigException;
+    }
+
+    /** The process that uses the directories. */
+    @FunctionalInterface
+    interface Target {
+        void add(String directory) throws IOException;
+    }
+
+    private final File file;
+    private final Source source;
+    private final List<String> used;
+    private final IsolatedCalls calls = new IsolatedCalls("added-disks", Duration.ofSeconds(2));
+
+    private long modified = -1;
+    private List<String> listed = List.of();
+
+    /** Those of the previous look, so that each is logged once. */
+    private Set<String> problems = Set.of();
+
+    AddedDisks(String file, List<String> used, Source source) {
+        this.file = new File(file);
+        this.used = new ArrayList<>(used);
+        this.source = source;
+    }
+
+    /** Hands each new directory to the process. One that cannot be used yet is tried again at the next call. */
+    void look(Target target) {
+        Set<String> found = new HashSet<>();
+        try {
+            long now = calls.call(file::lastModified);
+            if (now != modified) {
+                listed = List.of();
+                listed = calls.call(this::read);
+                modified = now;
+            }
+        } catch (IOException e) {
+            found.add("new disks cannot be read from " + file + ": " + e.getMessage());
+        }
+        for (String path : listed) {
+            try {
+                addIfNew(path, target);
+            } catch (IOException e) {
+                found.add(path + " is not added: " + e.getMessage());
+            }
+        }
+        found.stream().filter(problem -> !problems.contains(problem)).forEach(problem -> LOG.warn("{}", problem));
+        problems = found;
+    }
+
+    private List<String> read() throws IOException {
+        try {
+            return source.read();
+        } catch (ConfigException | IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private void addIfNew(String path, Target target) throws IOException {
+        if (!used.contains(path)) {
+            List<String> others = List.copyOf(used);
+            calls.run(() -> requireOwnDirectory(path, others));
+            target.add(path);
+            used.add(path);
+            LOG.info("{} was added to the configuration", path);
+        }
+    }
+
+    /** An editor may save a path that is half typed, so no directory is created. */
+    private static void requireOwnDirectory(String path, List<String> others) throws IOException {
+        if (!new File(path).isDirectory()) {
+            throw new IOException("there is no such directory");
+        }
+        String canonical = DirectoryNames.canonical(path) + '/';
+        for (String other : others) {
+            String taken = DirectoryNames.canonical(other) + '/';
+            if (canonical.startsWith(taken) || taken.startsWith(canonical)) {
+                throw new IOException("it overlaps with " + other);
+            }
+        }
+    }
+}
