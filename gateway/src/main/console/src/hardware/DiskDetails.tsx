@@ -1,9 +1,11 @@
 import { Code, Text } from "@mantine/core";
+import { admin } from "../api/admin";
 import { bytes, count, sentence } from "../language/format";
 import { common } from "../ui/texts";
 import { Facts } from "../ui/values";
 import { AdoptDisk, DataEffect, RemoveDisk, ReplaceDisk, RetireDisk } from "./diskDialogs";
-import type { Disk, Node } from "./inventory";
+import { type Disk, diskName, type Node } from "./inventory";
+import { Drain, DrainProgress } from "./outOfService";
 import type { PanelProps } from "./Panel";
 import { Action, ConditionBadge, NodeLink } from "./parts";
 import { t } from "./texts";
@@ -13,6 +15,7 @@ export function DiskDetails({ disk, node, inventory, open, leave }: PanelProps &
   const failed = disk.state === "FAILED";
   const inUse = !failed && node.state === "UP";
   const takers = inventory.nodes.filter((other) => other.role === "dataserver" && other !== node);
+  const path = { disk: disk.diskId };
   const advice = t.advice[disk.condition];
   return (
     <>
@@ -29,6 +32,19 @@ export function DiskDetails({ disk, node, inventory, open, leave }: PanelProps &
         ]}
       />
       {advice && <Text size="sm">{advice}</Text>}
+      {disk.draining && <DrainProgress disks={[disk]} />}
+      {inUse && !node.draining && (
+        <Drain
+          noun="Disk"
+          name={diskName(disk)}
+          argument={disk.diskId}
+          draining={disk.draining}
+          effect={t.drainDiskEffect}
+          drain={(force) => admin.POST("/v1/disks/{disk}/drain", { params: { path, query: { force } } })}
+          undrain={() => admin.POST("/v1/disks/{disk}/undrain", { params: { path } })}
+          open={open}
+        />
+      )}
       {!inUse && !disk.placeholder && <DataEffect disks={[disk]} />}
       {!inUse && disk.path && (
         <Action

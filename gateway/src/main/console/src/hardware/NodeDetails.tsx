@@ -8,6 +8,7 @@ import { common } from "../ui/texts";
 import { Facts } from "../ui/values";
 import { DataEffect } from "./diskDialogs";
 import { LIVE, type Node, spaceOf, sum } from "./inventory";
+import { Drain, DrainProgress, Maintenance } from "./outOfService";
 import type { PanelProps } from "./Panel";
 import { Action, ConditionBadge, DiskLink } from "./parts";
 import { t } from "./texts";
@@ -42,7 +43,9 @@ export function NodeDetails(props: Props) {
       {!inventory.single && (
         <>
           {stores && node.state === "DOWN" && <MarkLost {...props} />}
-          {node.role !== "gateway" && <Drain node={node} />}
+          {node.state !== "LOST" && <Maintenance {...props} />}
+          {node.draining && <DrainProgress disks={node.disks} />}
+          {node.role !== "gateway" && <NodeDrain {...props} />}
           {node.role === "metaserver" && <Membership {...props} joined={joined} groups={groups.length} />}
           <Remove {...props} inUse={membersOn(node) + joined > 0} />
         </>
@@ -67,23 +70,19 @@ export function NodeDetails(props: Props) {
   );
 }
 
-function Drain({ node }: { node: Node }) {
-  const drain = () => admin.POST("/v1/nodes/{node}/drain", pathOf(node));
-  const undrain = () => admin.POST("/v1/nodes/{node}/undrain", pathOf(node));
-  const stores = node.role === "dataserver";
-  if (node.draining) {
-    return (
-      <Action label={t.undrain} needs="UndrainNode" onClick={() => act(undrain, t.undrained(node.label), drain)}>
-        {stores ? t.drainProgress(membersOn(node)) : t.drainMetaserverEffect}
-        <AsCommand command={shell("coffer admin node undrain", node.label)} />
-      </Action>
-    );
-  }
+function NodeDrain({ node, open }: Props) {
+  const path = { node: node.nodeId };
   return (
-    <Action label={t.drain} needs="DrainNode" onClick={() => act(drain, t.drained(node.label), undrain)}>
-      {stores ? t.drainEffect : t.drainMetaserverEffect}
-      <AsCommand command={shell("coffer admin node drain", node.label)} />
-    </Action>
+    <Drain
+      noun="Node"
+      name={node.label}
+      argument={node.label}
+      draining={node.draining}
+      effect={node.role === "dataserver" ? t.drainEffect : t.drainMetaserverEffect}
+      drain={(force) => admin.POST("/v1/nodes/{node}/drain", { params: { path, query: { force } } })}
+      undrain={() => admin.POST("/v1/nodes/{node}/undrain", { params: { path } })}
+      open={open}
+    />
   );
 }
 

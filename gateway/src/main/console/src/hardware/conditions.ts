@@ -8,6 +8,7 @@ import {
   RefreshCw,
   TriangleAlert,
   Unplug,
+  Wrench,
   X,
 } from "lucide-react";
 import type { Schema } from "../api/admin";
@@ -18,6 +19,7 @@ export const CONDITIONS = {
   healthy: { tone: "good", icon: Check, urgent: false },
   rebuilding: { tone: "warning", icon: RefreshCw, urgent: false },
   draining: { tone: "neutral", icon: ArrowUpFromLine, urgent: false },
+  maintenance: { tone: "neutral", icon: Wrench, urgent: false },
   nearlyFull: { tone: "warning", icon: TriangleAlert, urgent: false },
   full: { tone: "warning", icon: Lock, urgent: true },
   readOnly: { tone: "warning", icon: Lock, urgent: true },
@@ -36,6 +38,7 @@ const NEARLY_FULL = 0.9;
 const FULL = 0.98;
 
 export function conditionOfNode(node: Schema["ListedNode"]): Condition {
+  if (node.maintenanceUntil) return "maintenance";
   if (node.state === "UP") return node.draining ? "draining" : "healthy";
   return node.state === "LOST" ? "lost" : "down";
 }
@@ -49,9 +52,9 @@ export function conditionOfDisk(
   if (!disk.path) return "replaced";
   if (disk.placeholder) return "placeholder";
   if (disk.state === "FAILED") return "failed";
-  if (node.state !== "UP") return "unreachable";
+  if (node.state !== "UP") return node.maintenanceUntil ? "maintenance" : "unreachable";
   if (disk.state === "READ_ONLY") return fill > FULL ? "full" : "readOnly";
-  if (node.draining) return "draining";
+  if (disk.draining) return "draining";
   if (filling) return "rebuilding";
   return fill > NEARLY_FULL ? "nearlyFull" : "healthy";
 }

@@ -37,6 +37,7 @@ export const de: typeof en = {
     healthy: "In Ordnung",
     rebuilding: "Wird aufgebaut",
     draining: "Wird geleert",
+    maintenance: "In Wartung",
     nearlyFull: "Fast voll",
     full: "Voll",
     readOnly: "Nur lesbar",
@@ -50,7 +51,8 @@ export const de: typeof en = {
   advice: {
     healthy: "",
     rebuilding: "Die Platte erhält die Daten, die ihr fehlen. Sie müssen nichts tun.",
-    draining: "Ihr Knoten wird geleert, daher wandern ihre Daten auf andere Knoten.",
+    draining: "Die Platte wird geleert, daher wandern ihre Daten auf andere Platten.",
+    maintenance: "Der Knoten ist in Wartung, daher werden seine Daten nicht neu aufgebaut, solange er aus ist.",
     nearlyFull:
       "Weniger als ein Zehntel ist frei. Fügen Sie Platten hinzu oder löschen Sie Objekte, bevor sie voll ist.",
     full: "Die Platte nimmt nichts mehr an, bleibt aber lesbar. Löschen Sie Objekte, oder fügen Sie so viele Platten hinzu, wie das Schutzschema Teile hat.",
@@ -132,13 +134,12 @@ export const de: typeof en = {
   retireEffect: "Eine funktionierende Platte wird auf ihrem Host außer Betrieb genommen.",
   retireTitle: (path) => `${path} außer Betrieb nehmen`,
   retireWarning:
-    "Die Redundanz ist verringert, bis der Inhalt der Platte neu aufgebaut ist, und Daten mit nur einer Kopie gehen verloren.",
-  retireCheck:
-    "Prüfen Sie, dass die Redundanz vollständig ist und die anderen Platten nach Platz und Zahl für die Schutzrichtlinien genügen.",
+    "Leeren Sie die Platte zuerst. Sonst ist die Redundanz bis zum Neuaufbau verringert, und Daten mit nur einer Kopie gehen verloren.",
+  retireCheck: "Wählen Sie „Leeren“, und warten Sie, bis das Leeren als abgeschlossen angezeigt wird.",
   retireUnlist: (setting) =>
-    `Entfernen Sie ihren Pfad aus „${setting}“, und starten Sie den Prozess neu. Die Platte gilt dann als defekt, und die Reparatur beginnt.`,
+    `Entfernen Sie ihren Pfad aus „${setting}“, und starten Sie den Prozess neu. Die Platte gilt dann als defekt.`,
   retireFinish:
-    "Ist die Redundanz wiederhergestellt, öffnen Sie die Platte hier und wählen Sie „Entfernen“. Bewahren Sie die Platte bis dahin auf.",
+    "Öffnen Sie die Platte hier, und wählen Sie „Entfernen“. Bewahren Sie die Platte auf, bis das gelungen ist.",
   addDisk: "Platte hinzufügen",
   addDiskText:
     "Eine Platte wird auf ihrem Host hinzugefügt. Soll sie eine defekte ersetzen, öffnen Sie diese und wählen Sie „Ersetzen“.",
@@ -158,10 +159,22 @@ export const de: typeof en = {
     "Verschiebt seine Daten auf andere Knoten und gibt ihm keine neuen. Die anderen müssen für die Schutzrichtlinien genügen.",
   drainMetaserverEffect: "Metadatengruppen nehmen einen Metaserver nicht auf, solange er geleert wird.",
   drained: (name) => `${name} wird geleert.`,
-  drainProgress: (members) =>
-    members
-      ? `Noch zu verschiebende Volume-Mitglieder: ${count(members)}. Sie warten, wenn kein anderer Knoten sie aufnehmen kann.`
-      : "Der Knoten ist leer und kann entfernt werden.",
+  drainLeft: (members, size) => `Noch zu verschiebende Volume-Mitglieder: ${members} (${size}).`,
+  drainEmpty: "Das Leeren ist abgeschlossen. Der Speicher braucht nichts mehr, was hier liegt.",
+  drainBlocked: (obstacle) => `Das Leeren ist blockiert. ${obstacle}`,
+  drainDiskEffect: "Verschiebt die Daten der Platte auf andere Platten, durchgehend mit vollem Schutz.",
+  drainRefused: (name) => `${name} lässt sich nicht vollständig leeren`,
+  drainAnyway: "Leeren erzwingen",
+  undrainEffect: "Begonnene Verschiebungen werden abgeschlossen, die übrigen Daten bleiben.",
+  maintain: "Wartung beginnen",
+  extendMaintenance: "Ende ändern",
+  maintainEffect: "Der Knoten darf eine Zeit lang aus sein, ohne dass seine Daten neu aufgebaut werden.",
+  maintainTitle: (name) => `Wartung von ${name}`,
+  maintainFor: "Dauer",
+  maintainForHint: "Ab jetzt, etwa 30min oder 2h; höchstens 7d.",
+  maintainForce: "Auch fortfahren, wenn Anfragen ohne diesen Knoten scheitern würden",
+  maintainedUntil: (time) => `Die Wartung endet von selbst: ${time}.`,
+  resume: "Wartung beenden",
   undrain: "Leeren beenden",
   undrained: (name) => `${name} ist wieder in Betrieb.`,
   markLost: "Als verloren markieren",

@@ -36,6 +36,7 @@ export const en = {
     healthy: "Healthy",
     rebuilding: "Rebuilding",
     draining: "Draining",
+    maintenance: "In maintenance",
     nearlyFull: "Nearly full",
     full: "Full",
     readOnly: "Read-only",
@@ -49,7 +50,8 @@ export const en = {
   advice: {
     healthy: "",
     rebuilding: "The disk is receiving the data that it lacks. You need not do anything.",
-    draining: "Its node is being drained, so its data move to other nodes.",
+    draining: "The disk is being drained, so its data move to other disks.",
+    maintenance: "The node is in maintenance, so its data are not rebuilt while it is down.",
     nearlyFull: "Less than a tenth is free. Add disks or delete objects before it is full.",
     full: "The disk takes no more writes, but stays readable. Delete objects, or add as many disks as the protection scheme has chunks.",
     readOnly:
@@ -126,12 +128,12 @@ export const en = {
   showSteps: "Show the steps",
   retireEffect: "A working disk is taken out of service on its host.",
   retireTitle: (path: string) => `Take ${path} out of service`,
-  retireWarning: "Redundancy is reduced until the disk's contents are rebuilt, and data with only one copy are lost.",
-  retireCheck:
-    "Check that redundancy is complete, and that the other disks have enough room and are enough for the protection policies.",
+  retireWarning:
+    "Drain the disk first. Otherwise redundancy is reduced until its contents are rebuilt, and data with only one copy are lost.",
+  retireCheck: "Choose Drain, and wait until the panel says that the drain has finished.",
   retireUnlist: (setting: string) =>
-    `Remove its path from “${setting}”, and restart the process. The disk then counts as failed, and repair begins.`,
-  retireFinish: "When redundancy is back, open the disk here and choose Remove. Keep the disk until then.",
+    `Remove its path from “${setting}”, and restart the process. The disk then counts as failed.`,
+  retireFinish: "Open the disk here and choose Remove. Keep the disk until that has succeeded.",
   addDisk: "Add a disk",
   addDiskText:
     "A disk is added on its host. To put one in the place of a failed disk, open that disk and choose Replace.",
@@ -149,10 +151,22 @@ export const en = {
     "Moves its data to other nodes, and gives it no new data. The others must be enough for the protection policies.",
   drainMetaserverEffect: "Metadata groups do not take in a metaserver while it is drained.",
   drained: (name: string) => `${name} is being drained.`,
-  drainProgress: (members: number) =>
-    members
-      ? `Volume members left to move: ${count(members)}. They wait if no other node can take them.`
-      : "The node is empty, and can be removed.",
+  drainLeft: (members: string, size: string) => `Volume members that have yet to move: ${members} (${size}).`,
+  drainEmpty: "The drain has finished. The store needs nothing that is stored here.",
+  drainBlocked: (obstacle: string) => `The drain is blocked. ${obstacle}`,
+  drainDiskEffect: "Moves the disk's data to other disks, with full protection throughout.",
+  drainRefused: (name: string) => `The drain of ${name} cannot finish`,
+  drainAnyway: "Force the drain",
+  undrainEffect: "Moves that have begun finish, and the other data stay.",
+  maintain: "Begin maintenance",
+  extendMaintenance: "Change the end",
+  maintainEffect: "Lets the node be down for a time without a rebuild of its data.",
+  maintainTitle: (name: string) => `Maintenance of ${name}`,
+  maintainFor: "Duration",
+  maintainForHint: "From now, such as 30min or 2h; at most 7d.",
+  maintainForce: "Proceed even if requests would fail without this node",
+  maintainedUntil: (time: string) => `The maintenance ends by itself at ${time}.`,
+  resume: "End the maintenance",
   undrain: "End the drain",
   undrained: (name: string) => `${name} is in service again.`,
   markLost: "Mark as lost",

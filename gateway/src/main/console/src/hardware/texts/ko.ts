@@ -37,6 +37,7 @@ export const ko: typeof en = {
     healthy: "정상",
     rebuilding: "재구축 중",
     draining: "비우는 중",
+    maintenance: "유지보수 중",
     nearlyFull: "거의 가득 참",
     full: "가득 참",
     readOnly: "읽기 전용",
@@ -50,7 +51,8 @@ export const ko: typeof en = {
   advice: {
     healthy: "",
     rebuilding: "디스크가 부족한 데이터를 받고 있습니다. 조치할 필요가 없습니다.",
-    draining: "노드를 비우는 중이므로 데이터가 다른 노드로 이동합니다.",
+    draining: "디스크를 비우는 중이므로 데이터가 다른 디스크로 이동합니다.",
+    maintenance: "노드가 유지보수 중이므로 중단되어 있어도 데이터를 재구축하지 않습니다.",
     nearlyFull: "여유 공간이 10% 미만입니다. 가득 차기 전에 디스크를 추가하거나 객체를 삭제하세요.",
     full: "디스크에 더 쓸 수 없지만 읽을 수는 있습니다. 객체를 삭제하거나 보호 방식의 청크 수만큼 디스크를 추가하세요.",
     readOnly:
@@ -126,11 +128,11 @@ export const ko: typeof en = {
   showSteps: "단계 보기",
   retireEffect: "작동 중인 디스크는 해당 호스트에서 사용을 중지합니다.",
   retireTitle: (path) => `${path} 사용 중지`,
-  retireWarning: "디스크 내용이 재구축될 때까지 중복성이 저하되며 복사본이 하나뿐인 데이터는 손실됩니다.",
-  retireCheck: "중복성이 완전하고 다른 디스크의 공간과 개수가 보호 정책에 충분한지 확인하세요.",
-  retireUnlist: (setting) =>
-    `“${setting}”에서 경로를 지우고 프로세스를 다시 시작하세요. 디스크가 고장으로 간주되고 복구가 시작됩니다.`,
-  retireFinish: "중복성이 복구되면 여기에서 디스크를 열고 제거를 선택하세요. 그때까지 디스크를 보관하세요.",
+  retireWarning:
+    "먼저 디스크를 비우세요. 그러지 않으면 재구축될 때까지 중복성이 저하되며 복사본이 하나뿐인 데이터는 손실됩니다.",
+  retireCheck: "비우기를 선택하고 비우기가 끝났다고 표시될 때까지 기다리세요.",
+  retireUnlist: (setting) => `“${setting}”에서 경로를 지우고 프로세스를 다시 시작하세요. 디스크가 고장으로 간주됩니다.`,
+  retireFinish: "여기에서 디스크를 열고 제거를 선택하세요. 제거될 때까지 디스크를 보관하세요.",
   addDisk: "디스크 추가",
   addDiskText: "디스크는 해당 호스트에서 추가합니다. 고장 난 디스크를 대신하려면 그 디스크를 열고 교체를 선택하세요.",
   mountEmpty:
@@ -146,10 +148,22 @@ export const ko: typeof en = {
   drainEffect: "데이터를 다른 노드로 옮기고 새 데이터를 주지 않습니다. 나머지 노드가 보호 정책에 충분해야 합니다.",
   drainMetaserverEffect: "비우는 중인 메타 서버는 메타데이터 그룹에 들어가지 않습니다.",
   drained: (name) => `${name}을(를) 비우는 중입니다.`,
-  drainProgress: (members) =>
-    members
-      ? `옮길 볼륨 멤버가 ${count(members)}개 남았습니다. 받을 노드가 없으면 대기합니다.`
-      : "노드가 비었으므로 제거할 수 있습니다.",
+  drainLeft: (members, size) => `아직 이동할 볼륨 멤버: ${members}개(${size}).`,
+  drainEmpty: "비우기가 끝났습니다. 여기에는 스토어에 필요한 데이터가 없습니다.",
+  drainBlocked: (obstacle) => `비우기가 차단되었습니다. ${obstacle}`,
+  drainDiskEffect: "보호 수준을 유지하면서 디스크의 데이터를 다른 디스크로 옮깁니다.",
+  drainRefused: (name) => `${name} 비우기를 완료할 수 없습니다`,
+  drainAnyway: "강제로 비우기",
+  undrainEffect: "이미 시작된 이동은 완료되고 나머지 데이터는 그대로 남습니다.",
+  maintain: "유지보수 시작",
+  extendMaintenance: "종료 시각 변경",
+  maintainEffect: "데이터를 재구축하지 않고 노드를 일정 시간 중단할 수 있습니다.",
+  maintainTitle: (name) => `${name} 유지보수`,
+  maintainFor: "기간",
+  maintainForHint: "지금부터의 시간입니다(예: 30min, 2h). 최대 7d입니다.",
+  maintainForce: "이 노드가 없으면 요청이 실패하더라도 진행",
+  maintainedUntil: (time) => `유지보수는 ${time}에 자동으로 끝납니다.`,
+  resume: "유지보수 종료",
   undrain: "비우기 중단",
   undrained: (name) => `${name}을(를) 다시 사용합니다.`,
   markLost: "손실로 표시",

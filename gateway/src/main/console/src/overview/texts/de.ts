@@ -24,6 +24,8 @@ export const de: typeof en = {
     ROOT_KEY_UNUSABLE: "Root-Schlüssel nicht nutzbar",
     CERTIFICATE_EXPIRED: "Zertifikat abgelaufen",
     NODE_DOWN: "Knoten ausgefallen",
+    NODE_IN_MAINTENANCE: "Knoten in Wartung",
+    DRAIN_BLOCKED: "Leeren blockiert",
     DISK_FAILED: "Platte ausgefallen",
     DISK_MISSING: "Platte fehlt",
     DISK_READ_ONLY: "Platte schreibgeschützt",

@@ -23,6 +23,8 @@ export const en = {
     ROOT_KEY_UNUSABLE: "Root key unusable",
     CERTIFICATE_EXPIRED: "Certificate expired",
     NODE_DOWN: "Node down",
+    NODE_IN_MAINTENANCE: "Node in maintenance",
+    DRAIN_BLOCKED: "Drain blocked",
     DISK_FAILED: "Disk failed",
     DISK_MISSING: "Disk missing",
     DISK_READ_ONLY: "Disk read-only",

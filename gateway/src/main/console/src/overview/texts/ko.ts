@@ -23,6 +23,8 @@ export const ko: typeof en = {
     ROOT_KEY_UNUSABLE: "루트 키 사용 불가",
     CERTIFICATE_EXPIRED: "인증서 만료됨",
     NODE_DOWN: "노드 중단",
+    NODE_IN_MAINTENANCE: "노드 유지보수 중",
+    DRAIN_BLOCKED: "비우기 차단됨",
     DISK_FAILED: "디스크 장애",
     DISK_MISSING: "디스크 없음",
     DISK_READ_ONLY: "디스크 읽기 전용",

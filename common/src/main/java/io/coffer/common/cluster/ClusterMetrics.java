@@ -36,6 +36,23 @@ public final class ClusterMetrics {
                                 "coffer.volumes",
                                 "Volumes by state: whole (healthy), degraded, at_risk or unavailable",
                                 () -> count));
+        now.gauge(
+                "coffer.nodes.maintenance",
+                "Nodes in maintenance",
+                () -> map.nodes().values().stream()
+                        .filter(Node::isInMaintenance)
+                        .count());
+        now.gauge(
+                "coffer.disks.draining",
+                "Disks that are being drained, alone or with their node",
+                () -> map.disks().keySet().stream().filter(map::isDraining).count());
+        now.gauge(
+                "coffer.members.draining",
+                "Volume members that still need a draining disk",
+                () -> map.volumes().values().stream()
+                        .flatMap(Volume::usedDisks)
+                        .filter(map::isDraining)
+                        .count());
         // Every role and state is listed, so that a count can fall to 0.
         for (Node.Role role : Node.Role.values()) {
             for (Node.State state : Node.State.values()) {

@@ -81,6 +81,11 @@ public record Disk(
         return totalBytes == 0 ? 0 : (double) freeBytes / totalBytes;
     }
 
+    /** The bytes that it can take before it is nearly full. */
+    public long spareBytes() {
+        return hasRoom() ? freeBytes - totalBytes / NEARLY_FULL_FRACTION : 0;
+    }
+
     /** Whether it may get new members. */
     public boolean hasRoom() {
         return state == State.HEALTHY && !isNearlyFull();

@@ -5,6 +5,7 @@ import io.coffer.common.id.DiskId;
 import io.coffer.common.id.VolumeId;
 import io.coffer.proto.metadata.ValueMessages;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A placement group: a protection scheme and an ordered list of members.
@@ -41,6 +42,14 @@ public record Volume(
 
     public Volume with(State other) {
         return new Volume(id, epoch, policy, scheme, other, members);
+    }
+
+    /** The disks of its members, and those from which members are moving. */
+    public Stream<DiskId> usedDisks() {
+        return members.stream()
+                .flatMap(member -> Stream.concat(Stream.of(member.location()), Stream.ofNullable(member.previous())))
+                .map(Member.Location::disk)
+                .distinct();
     }
 
     public ValueMessages.Volume toMessage() {

@@ -50,9 +50,12 @@ final class Obstacles {
                     + " bring the disks back, or call them lost with 'admin disk replace' and run 'admin verify'");
         }
         withoutDisk(map, unsettled).ifPresent(found::add);
-        String away = names(unsettled.stream()
-                .filter(member -> member.state() == State.AWAY)
-                .map(member -> label(map, member.member().node())));
+        String maintained = awayNodes(map, unsettled, true);
+        if (!maintained.isEmpty()) {
+            found.add("members wait for the maintenance of " + maintained
+                    + ": finish the work, and they catch up without a rebuild");
+        }
+        String away = awayNodes(map, unsettled, false);
         if (!away.isEmpty()) {
             found.add("no answer from " + away
                     + ": start it, or its members are rebuilt elsewhere after liveness.lost-after");
@@ -67,6 +70,15 @@ final class Obstacles {
                     + ", which is full or read-only: they move when another disk has room, so add a disk or make room");
         }
         return found;
+    }
+
+    private static String awayNodes(ClusterMap map, List<UnsettledMember> unsettled, boolean inMaintenance) {
+        return names(unsettled.stream()
+                .filter(member -> member.state() == State.AWAY)
+                .flatMap(member ->
+                        Stream.ofNullable(map.nodes().get(member.member().node())))
+                .filter(node -> node.isInMaintenance() == inMaintenance)
+                .map(Node::label));
     }
 
     /**

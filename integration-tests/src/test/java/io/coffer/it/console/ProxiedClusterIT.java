@@ -68,6 +68,9 @@ class ProxiedClusterIT {
         console.page().reload();
         assertThat(console.page().url()).contains("/x/#/hardware/nodes?node=");
         console.button("Drain").click();
+        assertThat(console.page().getByText("needs 3 disks; there are 2")).isVisible();
+        assertThat(draining(store)).isEmpty();
+        console.button("Force the drain").click();
         assertThat(console.button("End the drain")).isVisible();
         assertThat(draining(store)).containsExactly("dataserver-2");
         console.assertAccessible();

@@ -27,6 +27,7 @@ final class RepairRun implements AutoCloseable {
     final SimulatedCluster cluster;
     final List<SimulatedGateway> gateways;
     final Invariants invariants;
+    final Interventions interventions;
 
     private final Random random;
     private final Losses losses;
@@ -51,6 +52,7 @@ final class RepairRun implements AutoCloseable {
                 new SimulatedGateway(cluster, 8 << 20),
                 new SimulatedGateway(cluster, 8 << 20));
         invariants = new Invariants(cluster);
+        interventions = new Interventions(cluster);
         losses = new Losses(cluster, gateways);
         rewriting = new Rewriting(cluster, gateways);
         shortages = new Shortages(cluster);
@@ -81,6 +83,8 @@ final class RepairRun implements AutoCloseable {
                 return;
             }
         }
+        interventions.retireDisk(obstacle -> requireNone(until(obstacle, this::repairRound)));
+        calm();
         tidyUp();
     }
 
@@ -88,6 +92,7 @@ final class RepairRun implements AutoCloseable {
     private void event() {
         try {
             anyEvent();
+            interventions.check();
             invariants.check();
         } catch (AssertionError | RuntimeException e) {
             failure = failure == null ? e : failure;
@@ -170,6 +175,7 @@ final class RepairRun implements AutoCloseable {
         cluster.nodes.forEach(any -> any.cutOff = false);
         gateways.forEach(gateway -> gateway.cutOff = false);
         cluster.drain(node, false);
+        interventions.end(node);
     }
 
     private void trouble(SimulatedNode node) {
@@ -180,7 +186,7 @@ final class RepairRun implements AutoCloseable {
             case 4 -> partition(node);
             case 5 -> gateways.forEach(gateway -> gateway.dead |= network.isBusy(gateway));
             case 6 -> node.disks.get(random.nextInt(node.disks.size())).full = true;
-            case 7, 8 -> cluster.drain(node, true);
+            case 7, 8 -> interventions.begin(node);
             case 9, 10 -> losses.takeImage(node);
             case 11, 12 -> losses.restoreImage(node);
             case 13, 14 -> losses.loseDisk(node);

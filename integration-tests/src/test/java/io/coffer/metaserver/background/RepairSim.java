@@ -9,6 +9,7 @@ import io.coffer.common.cluster.FailureDomain;
 import io.coffer.common.cluster.ProtectionPolicy;
 import io.coffer.common.cluster.ProtectionScheme;
 import io.coffer.common.cluster.Volume;
+import io.coffer.common.id.VolumeId;
 import io.coffer.common.suite.Seeds;
 import io.coffer.common.suite.Suite;
 import java.time.Duration;
@@ -197,6 +198,26 @@ final class RepairSim {
                 assertThat(run.invariants.firstLack()).isNull();
                 assertThat(cluster.isHealthy()).isTrue();
             }
+        }
+    }
+
+    @Test
+    void aNodeInMaintenanceCatchesUpWithoutARebuild() {
+        try (RepairRun run = new RepairRun(0, CODE, Flaw.NONE)) {
+            SimulatedCluster cluster = run.cluster;
+            Volume volume = cluster.metadata.map().volumes().get(new VolumeId(1));
+            SimulatedNode node = cluster.node(volume.members().getFirst().node());
+            run.interventions.maintain(node, Duration.ofHours(2));
+            for (int round = 0; round < 11; round++) {
+                cluster.watchNodes();
+                cluster.replaceMembers();
+                run.gateways.getLast().write(1001);
+                run.network.time.advance(Duration.ofMinutes(10));
+                assertThat(cluster.metadata.map().volumes().get(volume.id()).usedDisks())
+                        .containsExactlyElementsOf(volume.usedDisks().toList());
+            }
+            assertThat(cluster.ledger.keys()).hasSize(11);
+            assertThat(run.calm()).isTrue();
         }
     }
 

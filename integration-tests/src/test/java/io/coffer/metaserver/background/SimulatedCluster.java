@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 /** Dataservers in racks, the metadata, and the metaserver's steps that decide; all on the caller's thread. */
 final class SimulatedCluster implements ChunkStores, AutoCloseable {
     static final AccountId OWNER = new AccountId("000000000001");
-    private static final Duration LOST_AFTER = Duration.ofMinutes(5);
+    static final Duration LOST_AFTER = Duration.ofMinutes(5);
 
     /** Of each kind, in runs that keep to few volumes so that writes and repairs meet often. */
     private static final int FEW_VOLUMES = 3;
@@ -73,6 +73,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     private final Map<NodeId, SimulatedNode> nodesById = new HashMap<>();
     private final boolean fewVolumes;
     private final Calls calls;
+    private final MaintenanceWatch maintenance;
     private final DiskReporter reporter;
     private final VolumeKeeper keeper;
     private final MemberReplacer replacer;
@@ -108,6 +109,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
                 .andThen(ledger));
         LedGroups groups = LedGroups.of(GroupId.ONLY_BUCKETS);
         calls = new Calls(metadata, time, random);
+        maintenance = new MaintenanceWatch(calls, time, LOST_AFTER);
         Chunks chunks = new Chunks(this);
         orphanNotes = new OrphanNotes(calls);
         reporter = new DiskReporter(calls, this::statuses, groups, orphanNotes, time);
@@ -240,21 +242,26 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
 
     /** Does what the leader makes of heartbeats. */
     void watchNodes() {
-        lead("watch", () -> {
+        lead(maintenance, () -> {
+            maintenance.follow(metadata.map());
             for (SimulatedNode node : List.copyOf(nodes)) {
                 Node known = metadata.map().nodes().get(node.self.id());
                 if (node.answers()) {
                     node.silentSinceMillis = network.time.millis();
                 }
                 long silent = network.time.millis() - node.silentSinceMillis;
-                Node.State state = node.answers()
-                        ? Node.State.UP
-                        : silent < LOST_AFTER.toMillis() ? Node.State.DOWN : Node.State.LOST;
+                boolean isAwaited = silent < LOST_AFTER.toMillis()
+                        || known != null && maintenance.postponesLoss(metadata.map(), known);
+                Node.State state = node.answers() ? Node.State.UP : isAwaited ? Node.State.DOWN : Node.State.LOST;
                 if (known != null && state != known.state()) {
                     calls.tell(GroupId.SYSTEM, new NodeCommand.SetNodeState(node.self.id(), state));
                 }
             }
         });
+    }
+
+    boolean isWatchingNodes() {
+        return network.isBusy(maintenance);
     }
 
     void reportDisks() {

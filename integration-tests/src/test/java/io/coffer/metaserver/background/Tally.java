@@ -23,6 +23,9 @@ final class Tally {
         SECOND_LOSS,
         WRITE_MET_FULL_DISK,
         REPAIR_MET_FULL_DISK,
+        DRAIN_CANCELLED,
+        DISK_DRAINED,
+        MAINTENANCE_HELD,
         MONTH_AWAY,
         /** A volume became whole only after the orphans were collected. This is rare, and need not happen. */
         WAITED_FOR_ORPHANS,

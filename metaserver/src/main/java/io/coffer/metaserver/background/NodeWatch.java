@@ -29,6 +29,7 @@ final class NodeWatch implements Step {
     private final Heartbeats heartbeats;
     private final Ticker ticker;
     private final Duration lostAfter;
+    private final MaintenanceWatch maintenance;
 
     private boolean led;
 
@@ -45,6 +46,7 @@ final class NodeWatch implements Step {
         this.heartbeats = heartbeats;
         this.ticker = ticker;
         this.lostAfter = lostAfter;
+        this.maintenance = new MaintenanceWatch(calls, ticker, lostAfter);
     }
 
     @Override
@@ -60,9 +62,10 @@ final class NodeWatch implements Step {
         }
         ClusterMap map = calls.map();
         heartbeats.follow(map);
+        maintenance.follow(map);
         seen.keySet().retainAll(map.nodes().keySet());
         for (Node node : map.nodes().values()) {
-            Node.State state = state(node);
+            Node.State state = state(map, node);
             if (state != node.state()) {
                 report(node, state);
                 seen.computeIfPresent(node.id(), (id, before) -> new Seen(state, before.fromNanos()));
@@ -71,7 +74,7 @@ final class NodeWatch implements Step {
         return Progress.DONE;
     }
 
-    private Node.State state(Node node) {
+    private Node.State state(ClusterMap map, Node node) {
         long now = ticker.nanos();
         Seen before = seen.get(node.id());
         boolean registered = before != null && before.state() != Node.State.UP && node.state() == Node.State.UP;
@@ -83,7 +86,7 @@ final class NodeWatch implements Step {
         if (silent.compareTo(Limits.DOWN_AFTER) < 0) {
             return heard.isPresent() && heard.get() == last ? Node.State.UP : node.state();
         }
-        if (silent.compareTo(lostAfter) >= 0) {
+        if (silent.compareTo(lostAfter) >= 0 && !maintenance.postponesLoss(map, node)) {
             return Node.State.LOST;
         }
         return node.state() == Node.State.UP ? Node.State.DOWN : node.state();

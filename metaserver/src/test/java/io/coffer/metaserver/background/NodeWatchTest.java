@@ -2,8 +2,10 @@ package io.coffer.metaserver.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.id.NodeId;
+import io.coffer.common.metadata.cluster.ClusterCommand;
 import io.coffer.common.metadata.cluster.Heartbeat;
 import io.coffer.common.metadata.cluster.NodeCommand.SetNodeState;
 import io.coffer.common.time.ClusterClock;
@@ -120,5 +122,45 @@ final class NodeWatchTest {
         heartbeats.received(new Heartbeat(stranger, List.of(), time.millis()));
         watch.run();
         assertThat(heartbeats.lastHeardNanos(stranger)).isEmpty();
+    }
+
+    private void maintain(NodeId node, Duration duration) {
+        metadata.given()
+                .node(metadata.map().nodes().get(node).withMaintenanceUntil(time.millis() + duration.toMillis()));
+    }
+
+    @Test
+    void aNodeInMaintenanceIsLostOnlyAFullPeriodAfterItsEnd() throws Exception {
+        metadata.tell(new ClusterCommand.RaiseClusterVersion(KnownVersions.DISK_FAULTS));
+        maintain(B, Duration.ofMinutes(10));
+        pass(Duration.ofMinutes(10).minusMillis(500), A);
+        assertThat(state(B)).isEqualTo(Node.State.DOWN);
+        assertThat(metadata.map().nodes().get(B).isInMaintenance()).isTrue();
+        pass(Duration.ofMillis(500), A);
+        assertThat(metadata.map().nodes().get(B).isInMaintenance()).isFalse();
+        pass(LOST_AFTER.minusMillis(500), A);
+        assertThat(state(B)).isEqualTo(Node.State.DOWN);
+        pass(Duration.ofMillis(500), A);
+        assertThat(state(B)).isEqualTo(Node.State.LOST);
+    }
+
+    @Test
+    void maintenanceEndsEarlyOnlyWhenAVolumeHasLostItsLastSpareMember() throws Exception {
+        Topology topology = Topology.racks(4, 1, 1);
+        topology.volume(10, 20, 30, 40);
+        metadata.given().map(topology.map());
+        NodeId third = topology.nodes.get(3).id();
+        NodeId fourth = topology.nodes.get(4).id();
+        maintain(B, Duration.ofHours(1));
+
+        pass(LOST_AFTER.multipliedBy(2), A, third);
+        assertThat(state(fourth)).isEqualTo(Node.State.LOST);
+        pass(LOST_AFTER.dividedBy(2), A);
+        assertThat(state(third)).isEqualTo(Node.State.DOWN);
+        assertThat(state(B)).isEqualTo(Node.State.DOWN);
+
+        pass(LOST_AFTER, A);
+        assertThat(state(B)).isEqualTo(Node.State.LOST);
+        assertThat(metadata.map().nodes().get(B).isInMaintenance()).isFalse();
     }
 }

@@ -91,6 +91,9 @@ final class ChangedBehaviour {
                 names("diskId", ChangedBehaviour::hasFailed, "disks"),
                 "the disks %s have failed. They stay listed, and without a spare new coded data are kept as copies."
                         + " Run 'coffer admin disk replace'");
+        if (isCluster()) {
+            add(release, "a drain that cannot finish is refused. Let scripts add the new node first, or give --force");
+        }
         add(
                 release,
                 "the status is DEGRADED while members move or a dataserver is silent."

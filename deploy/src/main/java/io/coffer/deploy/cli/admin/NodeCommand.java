@@ -9,6 +9,8 @@ import tools.jackson.databind.JsonNode;
 
 /** {@code coffer admin node}, {@code metaserver} and {@code disk}: what a cluster is made of. */
 final class NodeCommand {
+    private static final String FORCE_DRAIN = "Begin even if the other disks cannot take all data.";
+
     private NodeCommand() {}
 
     @Command(
@@ -19,22 +21,50 @@ final class NodeCommand {
     static final class Nodes extends Noun {
         @Command(name = "list", description = "List nodes.", mixinStandardHelpOptions = true)
         int list() throws AdminFailure {
-            return list("nodes", List.of("name", "role", "state", "draining", "location", "address", "nodeId"));
+            return list(
+                    "nodes",
+                    List.of("name", "role", "state", "draining", "maintenanceUntil", "location", "address", "nodeId"));
         }
 
         @Command(
                 name = "drain",
                 description = "Move a dataserver's data to other nodes, and place no new data on it.",
                 mixinStandardHelpOptions = true)
-        int drain(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
+        int drain(
+                @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
+                @Option(names = "--force", description = FORCE_DRAIN) boolean force)
                 throws AdminFailure {
-            return tell("POST", "nodes", node, "drain");
+            return tellForced(force, "POST", "nodes", node, "drain");
         }
 
         @Command(name = "undrain", description = "Return a drained node to service.", mixinStandardHelpOptions = true)
         int undrain(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
                 throws AdminFailure {
             return tell("POST", "nodes", node, "undrain");
+        }
+
+        @Command(
+                name = "maintain",
+                description = "Let a node be down for a time without a rebuild.",
+                mixinStandardHelpOptions = true)
+        int maintain(
+                @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
+                @Option(
+                                names = "--for",
+                                required = true,
+                                paramLabel = "DURATION",
+                                description = "How long from now, such as 2h; at most 7d.")
+                        String duration,
+                @Option(names = "--force", description = "Proceed even if requests would fail without the node.")
+                        boolean force)
+                throws AdminFailure {
+            return send("POST", Map.of("duration", duration, "force", force), "nodes", node, "maintain");
+        }
+
+        @Command(name = "resume", description = "End the maintenance of a node.", mixinStandardHelpOptions = true)
+        int resume(@Parameters(paramLabel = "NODE", description = "The node's name or id.") String node)
+                throws AdminFailure {
+            return tell("POST", "nodes", node, "resume");
         }
 
         @Command(
@@ -99,7 +129,36 @@ final class NodeCommand {
     static final class Disks extends Noun {
         @Command(name = "list", description = "List disks.", mixinStandardHelpOptions = true)
         int list() throws AdminFailure {
-            return list("disks", List.of("diskId", "node", "path", "state", "totalBytes", "freeBytes", "reason"));
+            return list(
+                    "disks",
+                    List.of("diskId", "node", "path", "state", "draining", "totalBytes", "freeBytes", "reason"));
+        }
+
+        @Command(
+                name = "drain",
+                description = "Move a disk's data to other disks, and place no new data on it.",
+                mixinStandardHelpOptions = true)
+        int drain(
+                @Parameters(paramLabel = "DISK", description = "The disk's id.") String disk,
+                @Option(names = "--force", description = FORCE_DRAIN) boolean force)
+                throws AdminFailure {
+            return tellForced(force, "POST", "disks", disk, "drain");
+        }
+
+        @Command(
+                name = "drains",
+                description = "Show the progress of all drains, those of nodes included.",
+                mixinStandardHelpOptions = true)
+        int drains() throws AdminFailure {
+            return list("drains", List.of("diskId", "node", "path", "state", "volumes", "leftBytes", "obstacle"));
+        }
+
+        @Command(
+                name = "undrain",
+                description = "Cancel a drain, and return the disk to service.",
+                mixinStandardHelpOptions = true)
+        int undrain(@Parameters(paramLabel = "DISK", description = "The disk's id.") String disk) throws AdminFailure {
+            return tell("POST", "disks", disk, "undrain");
         }
 
         @Command(
@@ -132,7 +191,7 @@ final class NodeCommand {
 
         @Command(
                 name = "remove",
-                description = "Remove a permanently lost disk that no volume uses any more.",
+                description = "Remove a drained or permanently lost disk that no volume uses any more.",
                 mixinStandardHelpOptions = true)
         int remove(@Parameters(paramLabel = "DISK") String disk) throws AdminFailure {
             return tell("DELETE", "disks", disk);

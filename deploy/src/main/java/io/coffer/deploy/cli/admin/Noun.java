@@ -65,8 +65,12 @@ abstract class Noun implements Callable<Integer> {
     }
 
     final int delete(boolean force, String... path) throws AdminFailure {
+        return tellForced(force, "DELETE", path);
+    }
+
+    final int tellForced(boolean force, String method, String... path) throws AdminFailure {
         try (AdminClient client = admin.client()) {
-            client.ask("DELETE", flag("force", force), path);
+            client.ask(method, flag("force", force), path);
         }
         return 0;
     }

@@ -39,7 +39,11 @@ public record Findings(
         Capacity capacity) {
     /** The most urgent come first. */
     public List<Alarm> alarms() {
-        return Stream.of(HardwareAlarms.of(this), RedundancyAlarms.of(this), UpkeepAlarms.of(this))
+        return Stream.of(
+                        HardwareAlarms.of(this),
+                        DrainAlarms.of(map, dataservers),
+                        RedundancyAlarms.of(this),
+                        UpkeepAlarms.of(this))
                 .flatMap(List::stream)
                 .sorted(Alarm.MOST_URGENT_FIRST)
                 .toList();

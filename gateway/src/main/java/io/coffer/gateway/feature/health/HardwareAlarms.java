@@ -35,7 +35,7 @@ final class HardwareAlarms {
     }
 
     private void node(Node node) {
-        if (node.state() == Node.State.UP) {
+        if (node.state() == Node.State.UP || node.isInMaintenance()) {
             return;
         }
         String role = node.role().name().toLowerCase(Locale.ROOT);

@@ -8,6 +8,7 @@ import io.coffer.common.id.GroupId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.standin.ListStandIns;
+import io.coffer.common.placement.DrainForecast;
 import io.coffer.common.repair.RepairOutlook;
 import io.coffer.common.repair.StandInBacklog;
 import io.coffer.gateway.core.error.RequestException;
@@ -54,6 +55,11 @@ public record RepairSurvey(Map<NodeId, List<DiskStatus>> answers, List<Node> sil
         return map.volumes().values().stream()
                 .flatMap(volume -> volume.members().stream())
                 .anyMatch(member -> member.node().equals(node.id()));
+    }
+
+    public DrainForecast drains(ClusterMap map) {
+        return new DrainForecast(
+                map, answers.values().stream().flatMap(List::stream).toList());
     }
 
     Optional<List<DiskStatus>> of(NodeId node) {

@@ -216,6 +216,11 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       GET nodes
             FO        POST nodes/n/drain
             FO        POST nodes/n/undrain
+            FO        POST nodes/n/maintain
+            FO        POST nodes/n/resume
+            FOR       GET drains
+            FO        POST disks/d/drain
+            FO        POST disks/d/undrain
             FO        POST nodes/n/lost
             FO        DELETE nodes/n
             FOR       GET metaservers

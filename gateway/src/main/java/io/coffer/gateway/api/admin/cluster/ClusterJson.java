@@ -26,6 +26,9 @@ final class ClusterJson {
 
             @Meaning("Whether it is being drained.") boolean draining,
 
+            @Meaning("The end of its maintenance; empty if it is not in maintenance.")
+            String maintenanceUntil,
+
             String location,
             String address) {
         static ListedNode of(Node node) {
@@ -35,6 +38,7 @@ final class ClusterJson {
                     roleName(node.role()),
                     node.state().name(),
                     node.draining(),
+                    Times.textOrNever(node.maintenanceUntilMillis()),
                     node.location(),
                     node.address());
         }
@@ -149,9 +153,11 @@ final class ClusterJson {
             long uptimeSeconds,
             int nodes,
             int nodesDown,
+            int nodesInMaintenance,
             int healthyDisks,
             int readOnlyDisks,
             int failedDisks,
+            int drainingDisks,
             int volumes,
             int openVolumes,
             int degradedVolumes,

@@ -53,15 +53,6 @@ final class ClusterOperations {
         return sorted(map().nodes().values(), ClusterJson.ListedNode::of, node -> node.role() + " " + node.name());
     }
 
-    /** What is on it moves to others; it takes no new volumes. */
-    void drainNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        metadata.submit(new NodeCommand.SetNodeDraining(node(request).id(), true));
-    }
-
-    void undrainNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        metadata.submit(new NodeCommand.SetNodeDraining(node(request).id(), false));
-    }
-
     /** Ends the wait for a dataserver that is down: its volumes get other members now. It is up again with its next heartbeat. */
     void giveUpNode(AdminRequest request) throws AdminException, RefusedException, RequestException {
         Node node = node(request);
@@ -198,9 +189,11 @@ final class ClusterOperations {
                 (clock.millis() - startedMillis) / 1000,
                 map.nodes().size(),
                 count(map.nodes().values(), node -> node.state() != Node.State.UP),
+                count(map.nodes().values(), Node::isInMaintenance),
                 count(now, disk -> disk.state() == Disk.State.HEALTHY),
                 count(now, disk -> disk.state() == Disk.State.READ_ONLY),
                 count(now, disk -> disk.state() == Disk.State.FAILED),
+                count(now, disk -> map.isDraining(disk.id())),
                 map.volumes().size(),
                 count(map.volumes().values(), volume -> volume.state() == Volume.State.OPEN),
                 count(map.volumes().values(), volume -> isDegraded(map, volume)),

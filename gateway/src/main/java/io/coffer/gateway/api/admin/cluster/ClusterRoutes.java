@@ -28,6 +28,7 @@ public final class ClusterRoutes {
                         nodes(cluster),
                         tokens(new TokenOperations(parts)),
                         disks(disks, orphans),
+                        DrainRoutes.of(parts),
                         backups(backups),
                         jobs(new JobOperations(parts.metadata())),
                         upgrades(new UpgradeOperations(parts.metadata(), parts.copied(), parts.health()::backups)))
@@ -66,14 +67,6 @@ public final class ClusterRoutes {
         return List.of(
                 route("ListNodes", "GET nodes", READ_ONLY, "Lists the nodes.")
                         .lists(ClusterJson.ListedNode.class, cluster::listNodes),
-                route(
-                                "DrainNode",
-                                "POST nodes/{node}/drain",
-                                OPERATIONS,
-                                "Moves all volume members off a node, and gives it no new ones.")
-                        .does(cluster::drainNode),
-                route("UndrainNode", "POST nodes/{node}/undrain", OPERATIONS, "Ends the draining of a node.")
-                        .does(cluster::undrainNode),
                 route(
                                 "GiveUpNode",
                                 "POST nodes/{node}/lost",
@@ -151,12 +144,6 @@ public final class ClusterRoutes {
                         .body(Field.name("node", "The name or id of that dataserver.")
                                 .needed())
                         .does(disks::adopt),
-                route(
-                                "RemoveDisk",
-                                "DELETE disks/{disk}",
-                                OPERATIONS,
-                                "Removes a disk from the cluster map. 409 InUse while a volume has a member there.")
-                        .does(disks::remove),
                 route(
                                 "ListOrphans",
                                 "GET orphans",

@@ -4,7 +4,6 @@ import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.cluster.ClusterMap;
 import io.coffer.common.cluster.Disk;
 import io.coffer.common.cluster.KnownVersions;
-import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Node;
 import io.coffer.common.cluster.RepairStatus;
 import io.coffer.common.cluster.Volume;
@@ -47,6 +46,9 @@ final class DiskOperations {
             String path,
             String state,
 
+            @Meaning("Whether it is being drained, alone or with its node.")
+            boolean draining,
+
             @Meaning("Why it isn't healthy; empty when it is.")
             String reason,
 
@@ -87,6 +89,7 @@ final class DiskOperations {
                         ClusterJson.name(map, disk.node()),
                         disk.path(),
                         disk.state().name(),
+                        map.isDraining(disk.id()),
                         disk.state() == Disk.State.HEALTHY
                                 ? ""
                                 : DiskStates.reason(disk, told.computeIfAbsent(disk.node(), node -> ask(map, node))),
@@ -99,12 +102,7 @@ final class DiskOperations {
     }
 
     private static Map<DiskId, Integer> countByDisk(Stream<Volume> volumes) {
-        return volumes.flatMap(volume -> volume.members().stream()
-                        .flatMap(member ->
-                                Stream.concat(Stream.of(member.location()), Stream.ofNullable(member.previous())))
-                        .map(Member.Location::disk)
-                        .distinct())
-                .collect(Collectors.toMap(disk -> disk, disk -> 1, Integer::sum));
+        return volumes.flatMap(Volume::usedDisks).collect(Collectors.toMap(disk -> disk, disk -> 1, Integer::sum));
     }
 
     private Optional<List<DiskStatus>> ask(ClusterMap map, NodeId id) {
@@ -159,13 +157,7 @@ final class DiskOperations {
         metadata.submit(new NodeCommand.ReassignDisk(disk, node));
     }
 
-    /** Of a disk that is lost for good and that no volume uses any more. */
-    void remove(AdminRequest request) throws AdminException, RefusedException, RequestException {
-        DiskId id = disk(map(), request).id();
-        metadata.submit(new NodeCommand.RemoveDisk(id));
-    }
-
-    private static Disk disk(ClusterMap map, AdminRequest request) throws AdminException {
+    static Disk disk(ClusterMap map, AdminRequest request) throws AdminException {
         String named = request.path("disk");
         return map.disks().values().stream()
                 .filter(disk -> disk.id().toString().equals(named))

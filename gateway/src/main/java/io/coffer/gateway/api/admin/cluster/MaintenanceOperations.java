@@ -1,0 +1,75 @@
+package io.coffer.gateway.api.admin.cluster;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.metadata.RefusedException;
+import io.coffer.common.metadata.cluster.ClusterQuery;
+import io.coffer.common.metadata.cluster.NodeCommand.SetNodeMaintenance;
+import io.coffer.common.unit.Durations;
+import io.coffer.gateway.api.admin.route.AdminException;
+import io.coffer.gateway.api.admin.route.AdminParts;
+import io.coffer.gateway.api.admin.route.AdminRequest;
+import io.coffer.gateway.api.admin.route.Times;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.store.metadata.MetadataService;
+import java.time.Duration;
+import java.util.List;
+
+/** The maintenance of nodes in the admin interface. Thread-safe. */
+final class MaintenanceOperations {
+    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final Duration LONGEST = Duration.ofDays(7);
+
+    private final AdminParts parts;
+    private final MetadataService metadata;
+
+    MaintenanceOperations(AdminParts parts) {
+        this.parts = parts;
+        this.metadata = parts.metadata();
+    }
+
+    ClusterJson.ListedNode maintain(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        Duration duration = Times.duration("duration", request.required("duration"), Duration.ZERO);
+        if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
+            throw AdminException.invalid(
+                    "'duration' must be from " + Durations.print(SHORTEST) + " to " + Durations.print(LONGEST));
+        }
+        boolean force = request.flag("force");
+        ClusterMap map = map();
+        Node node = ClusterOperations.node(map, request.path("node"));
+        if (map.groups().isEmpty() && map.nodes().size() == 1) {
+            throw new AdminException(
+                    409, "OneProcess", "a single-node deployment has no other node that could serve meanwhile");
+        }
+        UpgradeOperations.require(metadata, KnownVersions.DISK_FAULTS, "maintenance");
+        if (node.state() == Node.State.LOST) {
+            throw new AdminException(409, "NodeIsLost", node.label() + " counts as lost already: start it first");
+        }
+        List<String> harms = force
+                ? List.of()
+                : new NodeAbsence(map, node).harms(parts.protections().configured());
+        if (!harms.isEmpty()) {
+            throw new AdminException(
+                    409,
+                    "MaintenanceUnsafe",
+                    "without " + node.label() + ", " + String.join("; ", harms)
+                            + ". Bring other nodes back or add some first, or force the maintenance");
+        }
+        long until = parts.clock().millis() + duration.toMillis();
+        metadata.submit(SetNodeMaintenance.of(map, node.id(), until));
+        return ClusterJson.ListedNode.of(node.withMaintenanceUntil(until));
+    }
+
+    void resume(AdminRequest request) throws AdminException, RefusedException, RequestException {
+        ClusterMap map = map();
+        Node node = ClusterOperations.node(map, request.path("node"));
+        if (node.isInMaintenance()) {
+            metadata.submit(SetNodeMaintenance.of(map, node.id(), 0));
+        }
+    }
+
+    private ClusterMap map() throws RefusedException, RequestException {
+        return metadata.query(new ClusterQuery.GetClusterMap()).map();
+    }
+}

@@ -1,0 +1,138 @@
+package io.coffer.gateway.api.admin.cluster;
+
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.MetadataGroup;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionPolicy;
+import io.coffer.common.cluster.RepairStatus;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.gateway.store.placement.VolumePlacement;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The effects on clients if one node is down, together with all nodes that are in maintenance. */
+final class NodeAbsence {
+    private final Node node;
+    private final ClusterMap with;
+    private final ClusterMap without;
+
+    NodeAbsence(ClusterMap map, Node node) {
+        this.node = node;
+        this.with = map.with(node.withState(Node.State.UP));
+        ClusterMap less = map;
+        for (Node other : map.nodes().values()) {
+            if (other.equals(node) || other.isInMaintenance()) {
+                less = less.with(other.withState(Node.State.DOWN));
+            }
+        }
+        this.without = less;
+    }
+
+    /**
+     * Describes each kind of request that would fail. Failures in which the node has no part are left out.
+     *
+     * @param configured the name of the configured protection policy
+     */
+    List<String> harms(String configured) {
+        List<Volume> own = with.volumes().values().stream()
+                .filter(volume -> volume.usedDisks()
+                        .map(with.disks()::get)
+                        .anyMatch(disk -> disk != null && disk.node().equals(node.id())))
+                .toList();
+        return Stream.of(unreadable(own), unwritable(own, configured), withoutMajority())
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    private Stream<String> unreadable(List<Volume> own) {
+        List<Volume> unreadable = own.stream()
+                .filter(volume -> !RepairStatus.isReadable(without, volume))
+                .toList();
+        return unreadable.stream()
+                .limit(1)
+                .map(first ->
+                        "%d of %d volumes would be unreadable (volume %d of %s needs %d complete members and would have %d)"
+                                .formatted(
+                                        unreadable.size(),
+                                        with.volumes().size(),
+                                        first.id().value(),
+                                        first.scheme(),
+                                        first.scheme().readQuorum(),
+                                        first.members().stream()
+                                                .filter(member -> RepairStatus.isFullyReadable(without, member))
+                                                .count()));
+    }
+
+    private Stream<String> unwritable(List<Volume> own, String configured) {
+        VolumePlacement before = new VolumePlacement(with);
+        VolumePlacement after = new VolumePlacement(without);
+        Set<VolumeKind> ownKinds = own.stream().map(VolumeKind::of).collect(Collectors.toSet());
+        return Stream.concat(with.policy(configured).stream(), with.policies().values().stream())
+                .flatMap(policy -> Stream.of(policy.kindFor(Long.MAX_VALUE), policy.kindFor(0))
+                        .filter(kind -> choices(policy, kind).anyMatch(ownKinds::contains)
+                                && choices(policy, kind).anyMatch(choice -> takesWrites(before, choice))
+                                && choices(policy, kind).noneMatch(choice -> takesWrites(after, choice))))
+                .distinct()
+                .map(kind ->
+                        "no volume of %s would take writes (they need %d of %d members, and at most %d would be left)"
+                                .formatted(
+                                        kind,
+                                        kind.scheme().writeQuorum(),
+                                        kind.scheme().width(),
+                                        mostWritableMembers(kind)));
+    }
+
+    private static Stream<VolumeKind> choices(ProtectionPolicy policy, VolumeKind kind) {
+        return Stream.concat(Stream.of(kind), policy.standInFor(kind).stream());
+    }
+
+    private static boolean takesWrites(VolumePlacement placement, VolumeKind kind) {
+        return placement
+                .choose(new VolumePlacement.Request(kind.toString(), _ -> false, _ -> false, false), 0, 0)
+                .isPresent();
+    }
+
+    private long mostWritableMembers(VolumeKind kind) {
+        return without.volumes().values().stream()
+                .filter(volume -> volume.state() == Volume.State.OPEN
+                        && VolumeKind.of(volume).equals(kind))
+                .mapToLong(volume -> volume.members().stream()
+                        .filter(member -> VolumePlacement.takesWrites(without, member.location()))
+                        .count())
+                .max()
+                .orElse(0);
+    }
+
+    private Stream<String> withoutMajority() {
+        List<MetadataGroup> stopped = without.groups().values().stream()
+                .filter(group -> group.members().contains(node.id()) && voters(group) < majority(group))
+                .toList();
+        return stopped.stream()
+                .limit(1)
+                .map(first ->
+                        "%d of %d metadata groups would lose their majority (group %d needs %d of %d members and would have %d)"
+                                .formatted(
+                                        stopped.size(),
+                                        without.groups().size(),
+                                        first.id().value(),
+                                        majority(first),
+                                        first.members().size(),
+                                        voters(first)));
+    }
+
+    private static int majority(MetadataGroup group) {
+        return group.members().size() / 2 + 1;
+    }
+
+    private long voters(MetadataGroup group) {
+        return group.members().stream()
+                .filter(member -> !group.behind().contains(member))
+                .map(without.nodes()::get)
+                .filter(member -> member != null && member.state() == Node.State.UP)
+                .count();
+    }
+}
