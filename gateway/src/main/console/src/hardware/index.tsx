@@ -16,6 +16,7 @@ import "./hardware.css";
 import { spaceOf, useInventory } from "./inventory";
 import { Nodes } from "./Nodes";
 import { Panel } from "./Panel";
+import { Rebalance } from "./Rebalance";
 import { Repair } from "./Repair";
 import { t } from "./texts";
 
@@ -64,6 +65,7 @@ export default function Hardware() {
                 element={
                   <>
                     <Repair />
+                    <Rebalance />
                     <Attention {...inventory} />
                     <Floor {...inventory} />
                   </>

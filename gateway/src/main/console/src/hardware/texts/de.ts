@@ -98,6 +98,16 @@ export const de: typeof en = {
   endBlocked: "Unbekannt, solange die Reparatur blockiert ist",
   repairBlocked: "Die Reparatur ist blockiert",
 
+  rebalancing: "Ausgleich",
+  rebalanceRunning: "Daten werden auf leerere Platten verschoben. Der Schutz bleibt vollständig.",
+  rebalanceWaiting: "Weitere Daten werden erst nach der Reparatur verschoben.",
+  rebalancePaused: "Der Job „rebalance“ ist angehalten.",
+  rebalanceLimited: "Die Platten bleiben ungleich gefüllt, weil keine erlaubte Verschiebung hilft. „coffer admin rebalance status“ nennt den Grund.",
+  imbalance: "Unterschied im Füllstand",
+  imbalancePoints: (now: number, planned: number) => `${now} Prozentpunkte, ${planned} nach allen Verschiebungen`,
+  leftToMove: "Noch zu verschieben",
+  moveEstimate: (size: string, time: string) => `${size}, Dauer etwa ${time}`,
+
   dataSafe: "Keine Daten sind verloren",
   dataRebuilt: "Die anderen Platten genügen, um alles hier Gespeicherte zu liefern und wieder aufzubauen.",
   dataElsewhere: "Kein Volume hat hier noch Daten.",
@@ -150,8 +160,7 @@ export const de: typeof en = {
   listDisk: "Tragen Sie den Pfad in der Konfiguration des Dataservers unter „disks“ ein.",
   restartServer: "Starten Sie den Server neu. Der Speicher ist einige Sekunden nicht verfügbar.",
   restartNode: "Starten Sie den Dataserver neu, solange die Redundanz vollständig ist, und immer nur einen.",
-  diskAppears:
-    "Die Platte erscheint auf dieser Seite und erhält neue Volumes. Vorhandene Daten werden nicht nach freiem Platz umverteilt.",
+  diskAppears: "Die Platte erscheint auf dieser Seite und erhält neue Volumes. Vorhandene Daten werden auf sie verschoben, bis die Platten gleichmäßig gefüllt sind.",
 
   startNode: "Starten Sie den Knoten wieder, oder fügen Sie einen anderen hinzu und entfernen Sie diesen.",
   drain: "Leeren",

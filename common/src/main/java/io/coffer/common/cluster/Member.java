@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param previousComplete whether the two disks together have every write that the slot has acknowledged
  * @param missedWrites whether the two disks may still lack extents, because these were acknowledged without this slot or because one of the
  *     disks has restarted, perhaps from an image; recorded from cluster version 6 on
+ * @param rebalancing whether it was current and moves only for a better balance or spread; recorded from cluster version 6 on
  */
 public record Member(
         NodeId node,
@@ -23,7 +24,8 @@ public record Member(
         long behindSinceMillis,
         @Nullable Location previous,
         boolean previousComplete,
-        boolean missedWrites) {
+        boolean missedWrites,
+        boolean rebalancing) {
     /** Marks a member that starts empty, or that may have lost chunks of any age. */
     public static final long BEHIND_FROM_THE_START = 1;
 
@@ -40,6 +42,12 @@ public record Member(
         previous = behindSinceMillis == 0 ? null : previous;
         previousComplete = previousComplete && previous != null;
         missedWrites = missedWrites && previousComplete;
+        rebalancing = rebalancing && previousComplete && !missedWrites;
+    }
+
+    /** A member that is not rebalancing. */
+    public Member(NodeId node, DiskId disk, long behindSinceMillis, @Nullable Location previous, boolean previousComplete, boolean missedWrites) {
+        this(node, disk, behindSinceMillis, previous, previousComplete, missedWrites, false);
     }
 
     /** A member without a record of missed writes. */
@@ -67,7 +75,12 @@ public record Member(
     }
 
     public Member behindSince(long millis) {
-        return new Member(node, disk, millis, previous, previousComplete, missedWrites);
+        return new Member(node, disk, millis, previous, previousComplete, missedWrites, rebalancing);
+    }
+
+    /** The successor of this current member when it is rebalanced to another disk. */
+    public Member rebalancedTo(Location target) {
+        return new Member(target.node(), target.disk(), BEHIND_FROM_THE_START, location(), true, false, true);
     }
 
     /** The same member after its slot may have missed an extent; unchanged unless it is moving. */
@@ -88,7 +101,8 @@ public record Member(
                 behindSinceMillis,
                 previous != null && previous.disk().equals(moved.disk()) ? moved : previous,
                 previousComplete,
-                missedWrites);
+                missedWrites,
+ rebalancing);
     }
 
     /** Whether both members are on the same disk, regardless of whether they are current. */
@@ -105,7 +119,7 @@ public record Member(
             m.setPreviousNode(IdCodec.encode(previous.node()))
                     .setPreviousDisk(IdCodec.encode(previous.disk()))
                     .setPreviousComplete(previousComplete)
-                    .setMissedWrites(missedWrites);
+                    .setMissedWrites(missedWrites).setRebalancing(rebalancing);
         }
         return m.build();
     }
@@ -119,6 +133,6 @@ public record Member(
                         ? new Location(IdCodec.node(m.getPreviousNode()), IdCodec.disk(m.getPreviousDisk()))
                         : null,
                 m.getPreviousComplete(),
-                m.getMissedWrites());
+                m.getMissedWrites(), m.getRebalancing());
     }
 }

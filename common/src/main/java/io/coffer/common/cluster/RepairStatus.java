@@ -4,7 +4,7 @@ package io.coffer.common.cluster;
  * Counts the volumes of a cluster by their health.
  *
  * @param volumes all volumes
- * @param healthy volumes whose members all answer and are current
+ * @param healthy volumes whose members all answer, and are current or only rebalancing
  * @param degraded volumes that are not healthy, but have a write quorum of fully readable slots
  * @param atRisk volumes without that quorum whose data are still readable
  * @param unavailable volumes whose data are unreadable, or whose absent disks may have the only chunks of some extents
@@ -23,11 +23,11 @@ public record RepairStatus(
         for (Volume volume : map.volumes().values()) {
             int live = readableSlots(map, volume);
             for (Member member : volume.members()) {
-                behind += member.isCurrent() ? 0 : 1;
+                behind += needsRepair(map, member) ? 1 : 0;
                 gone += map.isGone(member.location()) ? 1 : 0;
             }
             // A moving member's previous disk may have missed writes, which the map records only from version 6.
-            if (live == volume.scheme().width() && volume.members().stream().allMatch(Member::isCurrent)) {
+            if (live == volume.scheme().width() && volume.members().stream().noneMatch(member -> needsRepair(map, member))) {
                 healthy++;
             } else if (live >= volume.scheme().writeQuorum()) {
                 degraded++;
@@ -59,6 +59,11 @@ public record RepairStatus(
         }
         int mayHaveMissed = Math.min(intact, scheme.width() - scheme.writeQuorum());
         return readable + intact - mayHaveMissed >= scheme.readQuorum();
+    }
+
+    /** Whether a member is behind, except for a rebalancing one whose two disks answer and together hold every extent. */
+    public static boolean needsRepair(ClusterMap map, Member member) {
+        return !member.isCurrent() && !(member.rebalancing() && isFullyReadable(map, member));
     }
 
     /** Counts the slots of a volume that are fully readable now. */

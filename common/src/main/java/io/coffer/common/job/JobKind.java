@@ -36,7 +36,7 @@ public enum JobKind {
     KEY_USAGE(Ownership.EVERY_PROCESS, Pause.REFUSED, "", "Stores the last use of access keys."),
     LIFECYCLE(Ownership.LEADER, Pause.ALLOWED, "entries", "Applies the lifecycle rules of buckets."),
     MEMBER_REPLACEMENT(
-            Ownership.LEADER, Pause.REFUSED, "", "Assigns new disks to volumes for repair, drains and rebalancing."),
+            Ownership.LEADER, Pause.REFUSED, "", "Assigns new disks to volumes for repair and drains."),
     METADATA_COPIES(
             Ownership.EVERY_PROCESS,
             Pause.REFUSED,
@@ -58,6 +58,7 @@ public enum JobKind {
             Ownership.LEADER, Pause.ALLOWED, "disks", "Scans all disks for orphan chunks, and deletes or holds them."),
     PACKING(Ownership.SHARE, Pause.ALLOWED, "", "Packs small objects into erasure-coded extents."),
     PART_RELEASE(Ownership.LEADER, Pause.ALLOWED, "", "Releases the parts of deleted objects and aborted uploads."),
+    REBALANCE(Ownership.LEADER, Pause.ALLOWED, "bytes", "Moves volume members to emptier disks and wider failure domains."),
     RECLAIM(Ownership.LEADER, Pause.ALLOWED, "", "Deletes the chunks of deleted data."),
     REGISTRATION(
             Ownership.EVERY_PROCESS,

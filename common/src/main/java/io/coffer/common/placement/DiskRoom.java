@@ -42,7 +42,7 @@ public final class DiskRoom {
     }
 
     /** The mean size of the members on a disk. */
-    public long meanBytes(DiskId id) {
+    private long meanBytes(DiskId id) {
         Disk disk = map.disks().get(id);
         return disk == null ? 0 : (disk.totalBytes() - disk.freeBytes()) / members.getOrDefault(id, 1);
     }

@@ -54,6 +54,11 @@ public final class MemberSizes {
         return Optional.ofNullable(statuses.get(disk));
     }
 
+    /** The recent rate at which all dataservers fill members. */
+    long filledBytesPerSecond() {
+        return statuses.values().stream().mapToLong(status -> status.repair().bytesPerSecond()).sum();
+    }
+
     /** The bytes that a disk holds of a volume; none if the disk has not reported. */
     public MemberBytes on(DiskId disk, VolumeId volume) {
         DiskStatus status = statuses.get(disk);

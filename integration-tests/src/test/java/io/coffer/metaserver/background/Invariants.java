@@ -130,6 +130,10 @@ final class Invariants {
             if (seemsToHave(member.location(), extent.key(index))
                     && !isKnownDamaged(member.location(), extent.key(index))) {
                 holders.add(member.disk());
+            } else if (member.previous() != null
+                    && seemsToHave(member.previous(), extent.key(index))
+                    && !isKnownDamaged(member.previous(), extent.key(index))) {
+                holders.add(member.previous().disk());
             }
         }
         int losses =

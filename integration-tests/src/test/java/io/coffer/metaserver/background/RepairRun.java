@@ -33,6 +33,7 @@ final class RepairRun implements AutoCloseable {
     private final Losses losses;
     private final Rewriting rewriting;
     private final Shortages shortages;
+    private final Balancing balancing;
 
     /** Of a thousand events, how many are troubles. Some faults need many of them, and others need time between them. */
     private int troubles;
@@ -56,6 +57,7 @@ final class RepairRun implements AutoCloseable {
         losses = new Losses(cluster, gateways);
         rewriting = new Rewriting(cluster, gateways);
         shortages = new Shortages(cluster);
+        balancing = new Balancing(cluster);
         calm();
     }
 
@@ -86,6 +88,19 @@ final class RepairRun implements AutoCloseable {
         interventions.retireDisk(obstacle -> requireNone(until(obstacle, this::repairRound)));
         calm();
         tidyUp();
+        rebalance();
+    }
+
+    private void rebalance() {
+        balancing.growAndSettle(() -> {
+            balancing.check();
+            invariants.check();
+            repairRound();
+            cluster.nodes.forEach(SimulatedNode::sweep);
+        });
+        if (calm()) {
+            tidyUp();
+        }
     }
 
     /** Anything that can happen, be it in the middle of something else. */
@@ -93,6 +108,7 @@ final class RepairRun implements AutoCloseable {
         try {
             anyEvent();
             interventions.check();
+            balancing.check();
             invariants.check();
         } catch (AssertionError | RuntimeException e) {
             failure = failure == null ? e : failure;

@@ -114,7 +114,9 @@ final class RepairSim {
 
     private static void assertFails(Flaw flaw) {
         assertThatThrownBy(() -> LongStream.range(0, RUNS_TO_FAIL).forEach(seed -> simulate(seed, flaw)))
-                .hasMessageContaining("and the map doesn't say so");
+                // The second invariant is the first to notice if the member that lacks the extent is moving.
+                .message()
+                .containsAnyOf("and the map doesn't say so", "more members may be lost");
     }
 
     private static Tally simulate(long seed, Flaw flaw) {

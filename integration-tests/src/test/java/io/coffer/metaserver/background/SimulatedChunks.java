@@ -105,6 +105,12 @@ final class SimulatedChunks implements OwnChunks {
             return used;
         }
 
+        /** Forgets the last chunk that did not fit, which may be larger than the whole new capacity. */
+        void resize(long bytes) {
+            capacity = bytes;
+            wantedBytes = 0;
+        }
+
         boolean isFull() {
             return full || capacity - usedBytes() < wantedBytes;
         }

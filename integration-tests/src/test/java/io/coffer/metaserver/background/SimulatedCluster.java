@@ -28,6 +28,7 @@ import io.coffer.common.metadata.cluster.HeldOrphans;
 import io.coffer.common.metadata.cluster.NodeCommand;
 import io.coffer.common.metadata.cluster.RaiseGroupVersion;
 import io.coffer.common.metadata.cluster.VolumeCommand;
+import io.coffer.common.metadata.cluster.VolumeReply;
 import io.coffer.common.metadata.standin.ListStandIns;
 import io.coffer.common.placement.VolumePlan;
 import io.coffer.common.repair.RepairOutlook;
@@ -77,6 +78,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     private final DiskReporter reporter;
     private final VolumeKeeper keeper;
     private final MemberReplacer replacer;
+    private final Rebalancer rebalancer;
     private final Reclaimer reclaimer;
     private final PartReleaser releaser;
     private final OrphanCollector orphans;
@@ -101,11 +103,14 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
         bucket = found();
         ledger = new Ledger(metadata, bucket, policy);
         Interceptor forgetful = (call, proceed) -> CompletableFuture.completedFuture(new BehindReply(List.of()));
+        Interceptor notCreating = (call, proceed) ->
+                CompletableFuture.completedFuture(new VolumeReply(((VolumeCommand.CreateVolume) call.message()).volume()));
         metadata.intercept(Interceptor.unavailable()
                 .when(call -> !network.call(network.metaservers))
                 .andThen(Interceptor.losingAnswers().when(call -> call.isCommand() && network.happens(25)))
                 .andThen(forgetful.when(
                         call -> flaw == Flaw.NO_MARKS && call.message() instanceof VolumeCommand.MarkBehind))
+                .andThen(notCreating.when(call -> fewVolumes && call.message() instanceof VolumeCommand.CreateVolume))
                 .andThen(ledger));
         LedGroups groups = LedGroups.of(GroupId.ONLY_BUCKETS);
         calls = new Calls(metadata, time, random);
@@ -115,6 +120,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
         reporter = new DiskReporter(calls, this::statuses, groups, orphanNotes, time);
         keeper = new VolumeKeeper(calls, groups, this::statuses, time, () -> List.of(policy.name()), false);
         replacer = new MemberReplacer(calls, groups, this::statuses, time);
+        rebalancer = new Rebalancer(calls, groups, this::statuses, time, () -> List.of(policy.name()));
         reclaimer = new Reclaimer(
                 calls,
                 chunks,
@@ -195,9 +201,12 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     void keepVolumes() {
         if (!fewVolumes) {
             lead(keeper, keeper::run);
-        } else if (metadata.map().volumes().isEmpty()) {
+        } else {
             for (VolumeKind kind : policy.kinds()) {
-                for (Volume volume : VolumePlan.missing(metadata.map(), kind, FEW_VOLUMES)) {
+                int open = (int) metadata.map().volumes().values().stream()
+                        .filter(volume -> volume.state() == Volume.State.OPEN && VolumeKind.of(volume).equals(kind))
+                        .count();
+                for (Volume volume : open < FEW_VOLUMES ? VolumePlan.missing(metadata.map(), kind, FEW_VOLUMES - open) : List.<Volume>of()) {
                     metadata.tell(new VolumeCommand.CreateVolume(volume));
                 }
             }
@@ -206,6 +215,14 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
 
     void replaceMembers() {
         lead(replacer, replacer::run);
+        rebalance();
+    }
+
+    void rebalance() {
+        lead(rebalancer, rebalancer::run);
+        if (fewVolumes) {
+            keepVolumes();
+        }
     }
 
     void reclaim() {

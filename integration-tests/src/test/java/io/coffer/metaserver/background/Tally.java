@@ -26,6 +26,7 @@ final class Tally {
         DRAIN_CANCELLED,
         DISK_DRAINED,
         MAINTENANCE_HELD,
+        REBALANCED,
         MONTH_AWAY,
         /** A volume became whole only after the orphans were collected. This is rare, and need not happen. */
         WAITED_FOR_ORPHANS,

@@ -124,6 +124,7 @@ public final class Background implements Closeable, Measured {
         OrphanCollector allowed = OrphanCollector.ofAllowed(calls, oneDisk, groups, clock, age, notes);
         BucketPurger purger = new BucketPurger(calls, groups, clock);
         VolumeKeeper keeper = new VolumeKeeper(calls, groups, disks, ticker, policies, heartbeats.isEmpty());
+        Rebalancer rebalancer = new Rebalancer(calls, groups, disks, ticker, policies);
         List<Job> ofSystemGroup = List.of(
                 Job.of(JobKind.REPAIR_WATCH, repair, busy, pace.disks()),
                 Job.of(JobKind.ORPHAN_SCAN, holding(orphans, all), pace.orphanPage(), pace.orphans())
@@ -147,6 +148,7 @@ public final class Background implements Closeable, Measured {
                         new MemberReplacer(calls, groups, disks, ticker),
                         busy,
                         pace.volumes()),
+                Job.of(JobKind.REBALANCE, rebalancer, pace.volumes().dividedBy(2), pace.volumes()).resting(Limits.REBALANCE_REST).reporting(rebalancer::progress),
                 Job.of(JobKind.DISK_REMOVAL, new ReplacedDisks(calls, groups), busy, pace.volumes()),
                 Job.of(
                         JobKind.DISK_REPORTS,
@@ -165,7 +167,7 @@ public final class Background implements Closeable, Measured {
         List<Job> jobs = new ArrayList<>();
         ofSystemGroup.forEach(job -> jobs.add(job.forLeaderOf(groups::ledSystemGroup)));
         ofBucketGroups.forEach(job -> jobs.add(job.forLeaderOf(groups::ledBucketGroups)));
-        return new Background(scheduler.start(jobs), deleting, List.of(tally, notes, repair, hold));
+        return new Background(scheduler.start(jobs), deleting, List.of(rebalancer, tally, notes, repair, hold));
     }
 
     /** The scans for orphans delete on the same disks and record their findings in one value, so their steps take turns. */

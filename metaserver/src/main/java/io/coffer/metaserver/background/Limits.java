@@ -88,6 +88,18 @@ final class Limits {
     /** A volume stays closed for at least this long, so that a move for which it was closed can begin. */
     static final Duration REOPENED_AFTER = Duration.ofMinutes(1);
 
+    /** The time that the writes under way get between the closing of a volume and the move of a member. */
+    static final Duration CLOSED_BEFORE_MOVE = Duration.ofSeconds(10);
+
+    /** A disk takes part in one move of rebalancing at a time, or in up to this many small ones, whose time would otherwise go to polling. */
+    static final int SMALL_MOVES_PER_DISK = 16;
+
+    /** The most bytes of those moves together. */
+    static final long SMALL_MOVES_BYTES = 256L << 20;
+
+    /** Rebalancing rests for this multiple of the time that a step has taken, because planning a large cluster takes seconds. */
+    static final int REBALANCE_REST = 4;
+
     /** Volumes whose members one step replaces. */
     static final int MOVES_PER_STEP = 32;
 

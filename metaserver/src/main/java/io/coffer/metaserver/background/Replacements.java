@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Plans which volume members move to another disk: those that are gone, those on a disk that is too full, those on draining disks, and those
- * for which {@link Rebalancing} finds a better disk. A pure function of the cluster map and the stalled members. No move adds a member to a
+ * Plans which volume members move to another disk: those that are gone, those on a disk that is too full, and those on draining disks.
+ * A pure function of the cluster map, the sizes of members and the stalled members. No move adds a member to a
  * failure domain that already has the maximum.
  *
  * <p>All gone members of a volume are replaced at once, but only while the others can fill the new disks. Without sources a new disk gains
@@ -55,7 +55,7 @@ final class Replacements {
     }
 
     /**
-     * @param moves in the order of repairs, drains and rebalancing, and the volumes with the least redundancy first
+     * @param moves in the order of repairs and drains, and the volumes with the least redundancy first
      * @param waiting the number of volumes whose members have to move, but lack sources or a free disk that is far enough from the others
      */
     record Plan(List<Move> moves, int waiting) {
@@ -83,10 +83,11 @@ final class Replacements {
         for (Volume volume : map.volumes().values()) {
             choice.count(volume.members());
             // A member that waits for its sources takes no bandwidth, and must not keep other volumes from its disk.
+            // Nor does repair wait for rebalancing.
             boolean hasSources = map.countCurrent(volume) >= volume.scheme().readQuorum()
                     || Exposure.of(map, volume).spare() >= 0;
             for (Member member : volume.members()) {
-                if (hasSources && member.isBehindFromTheStart()) {
+                if (hasSources && member.isBehindFromTheStart() && !member.rebalancing()) {
                     filling.merge(member.disk(), 1, Integer::sum);
                 }
             }
@@ -119,7 +120,6 @@ final class Replacements {
             }
         }
         int waiting = map.volumes().size() - settled.size() - moves.size();
-        moves.addAll(rebalance(settled, limit - moves.size()));
         return new Plan(moves, waiting);
     }
 
@@ -251,10 +251,6 @@ final class Replacements {
         return left >= volume.scheme().readQuorum() && !Completeness.coversEveryQuorum(volume.scheme(), left);
     }
 
-    private boolean isAllCurrent(Volume volume) {
-        return volume.members().stream().allMatch(Member::isCurrent);
-    }
-
     private boolean isUp(Member member) {
         Node node = map.nodes().get(member.node());
         return node != null && node.state() == Node.State.UP;
@@ -319,23 +315,6 @@ final class Replacements {
                 disk -> allowed.test(disk)
                         && !taken.contains(disk.id())
                         && (spread.admits(disk.id(), others) || spread.together(disk.id(), leaving)));
-    }
-
-    /** These moves can wait, so they go only to disks that are not filling another member. */
-    private List<Move> rebalance(List<Volume> volumes, int limit) {
-        Rebalancing rebalancing = new Rebalancing(choice, room);
-        List<Move> moves = new ArrayList<>();
-        for (Volume volume : volumes) {
-            if (moves.size() < limit
-                    && isAllCurrent(volume)
-                    && volume.members().stream().allMatch(this::isUp)) {
-                rebalancing
-                        .of(volume, disk -> canFill(disk, 1))
-                        .ifPresent(swap -> moves.add(
-                                new Move(volume, with(volume, swap.index(), swap.disk(), room.memberBytes(volume)))));
-            }
-        }
-        return moves;
     }
 
     private boolean canFill(Disk disk, int maxFilling) {

@@ -11,7 +11,11 @@ import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
 import io.coffer.common.id.VolumeId;
+import io.coffer.common.placement.DiskRoom;
 import io.coffer.common.placement.MemberSizes;
+import io.coffer.common.placement.RebalancePlan;
+import io.coffer.common.placement.RebalancePlanner;
+import io.coffer.common.placement.RebalancePreference;
 import io.coffer.common.placement.VolumePlan;
 import io.coffer.common.time.ManualTime;
 import java.util.ArrayList;
@@ -178,7 +182,20 @@ final class Topology {
         ClusterMap map = map();
         stalled.of(map);
         time.advance(Limits.STALLED_AFTER);
-        return Replacements.of(map, MemberSizes.UNKNOWN, stalled.of(map), limit);
+        Replacements.Plan repairs = Replacements.of(map, MemberSizes.UNKNOWN, stalled.of(map), limit);
+        RebalancePlan rebalance = RebalancePlanner.plan(map, MemberSizes.UNKNOWN, RebalancePreference.SPREAD);
+        if (!repairs.moves().isEmpty() || rebalance.state() != RebalancePlan.State.RUNNING) {
+            return repairs;
+        }
+        return new Replacements.Plan(
+                Rebalancer.next(rebalance, new DiskRoom(map)).stream().limit(limit).map(this::asReplacement).toList(), repairs.waiting());
+    }
+
+    Replacements.Move asReplacement(RebalancePlan.Move move) {
+        Volume volume = move.volume();
+        List<Member> members = new ArrayList<>(volume.members());
+        members.set(move.index(), new Member(move.to().node(), move.to().id()));
+        return new Replacements.Move(volume, new Volume(volume.id(), volume.epoch(), volume.policy(), volume.scheme(), volume.state(), members));
     }
 
     /** As UpdateVolume does. */

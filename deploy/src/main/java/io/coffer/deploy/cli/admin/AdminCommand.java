@@ -69,6 +69,7 @@ public final class AdminCommand implements Callable<Integer> {
             TokenCommand.class,
             ListingCommands.Volumes.class,
             RepairCommand.class,
+            RebalanceCommand.class,
             UpgradeCommand.class,
             VerifyCommand.class,
             WebsiteCommand.class);

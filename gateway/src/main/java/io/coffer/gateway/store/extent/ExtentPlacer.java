@@ -36,6 +36,9 @@ public final class ExtentPlacer {
     /** The number of those volumes that are erasure-coded, where temporary replication is allowed as a fallback. */
     private static final int MAX_CODED_TRIED = 2;
 
+    /** The free part that each disk of a temporarily replicated extent must have while another disk is full. */
+    private static final double MIN_FREE_FOR_STAND_INS = 0.1;
+
     /** Cells of parity that is being computed, 64 MiB. Slow uploads may hold them all; further extents are kept as copies meanwhile. */
     private static final int PARITY_CELLS = 256;
 
@@ -183,17 +186,18 @@ public final class ExtentPlacer {
     private Optional<Volume> chooseAny(Destination destination, List<VolumeKind> kinds, Set<VolumeId> refused)
             throws RequestException {
         long turn = turns.getAndIncrement();
-        Predicate<Volume> unfit = among(refused).or(this::hasFullMember);
+        ClusterMap map = places.maps().get();
+        Predicate<Volume> excluded = among(refused).or(candidate -> takesLastRoom(map, destination, candidate));
+        Predicate<Volume> unfit = excluded.or(this::hasFullMember);
         Optional<Volume> volume = Optional.empty();
         if (destination.standIn() != null && !destination.hasWeakerStandIn()) {
-            ClusterMap map = places.maps().get();
             Predicate<Volume> staysDegraded = candidate -> VolumePlacement.hasLastingAbsence(map, candidate);
             volume = chooseAny(kinds, unfit.or(staysDegraded), places.health()::avoidWrites, turn);
         }
         if (volume.isEmpty()) {
             volume = chooseAny(kinds, unfit, places.health()::avoidWrites, turn);
         }
-        return volume.isPresent() ? volume : chooseAny(kinds, among(refused), place -> false, turn);
+        return volume.isPresent() ? volume : chooseAny(kinds, excluded, place -> false, turn);
     }
 
     private Optional<Volume> chooseAny(
@@ -206,6 +210,15 @@ public final class ExtentPlacer {
             }
         }
         return Optional.empty();
+    }
+
+    /** Once disks are full, temporary replicas on the almost full rest would use up the room that their coding needs. */
+    private boolean takesLastRoom(ClusterMap map, Destination destination, Volume volume) {
+        return destination.standIn() != null
+                && volume.scheme() instanceof ProtectionScheme.Replicated
+                && map.leastFreeFraction(volume) < MIN_FREE_FOR_STAND_INS
+                && map.disks().values().stream()
+                        .anyMatch(disk -> disk.isFull() || places.health().isFull(new Member.Location(disk.node(), disk.id())));
     }
 
     private boolean hasFullMember(Volume volume) {

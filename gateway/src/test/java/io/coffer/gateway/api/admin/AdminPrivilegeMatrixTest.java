@@ -212,6 +212,9 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             F         PUT branding {}
             FOR       GET volumes
             FOR       GET repair
+            FOR       GET rebalance
+            FOR       POST rebalance/plan {}
+            FO        PUT rebalance {"prefer":"spread"}
             FO        POST verify {}
             FOR       GET nodes
             FO        POST nodes/n/drain

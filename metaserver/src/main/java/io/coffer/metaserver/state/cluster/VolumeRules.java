@@ -94,7 +94,7 @@ public final class VolumeRules {
                 members.add(before);
             } else {
                 refuseDraining(tx, after);
-                Member successor = successor(before, after);
+                Member successor = before.isCurrent() && after.rebalancing() ? before.rebalancedTo(after.location()) : successor(before, after);
                 members.add(before.isCurrent() ? successor : withMissedWrites(tx, successor));
                 count(tx, wanted.id(), index);
             }

@@ -25,6 +25,7 @@ public final class ClusterRoutes {
         ClusterOperations cluster = new ClusterOperations(parts, disks);
         return Stream.of(
                         health(cluster, new RepairOperations(parts), new VerifyOperations(parts.verifier())),
+                        RebalanceOperations.routes(parts),
                         nodes(cluster),
                         tokens(new TokenOperations(parts)),
                         disks(disks, orphans),

@@ -1,78 +1,85 @@
-package io.coffer.metaserver.background;
+package io.coffer.common.placement;
 
 import io.coffer.common.cluster.Disk;
-import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.Spread;
-import io.coffer.common.cluster.Volume;
 import io.coffer.common.cluster.VolumeKind;
 import io.coffer.common.id.DiskId;
 import io.coffer.common.id.NodeId;
-import io.coffer.common.placement.DiskChoice;
-import io.coffer.common.placement.DiskRoom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
  * Finds a better disk for one member of a volume that was created when the cluster was smaller, or whose nodes were relocated. A move either
  * corrects a violation of the placement rule (a forbidden site or an overfull domain), or satisfies the rule and makes the volume less
- * crowded. Rebalancing therefore terminates.
+ * crowded. These moves therefore end. Those of the second kind are made only while they leave the disks in balance.
  */
-final class Rebalancing {
+final class Respreading {
     private final DiskChoice choice;
     private final DiskRoom room;
+    private final DiskFill fill;
+    private final double excess;
     private final Map<VolumeKind, Long> leastCrowding = new HashMap<>();
 
     /** A slot and its better disk. */
     record Swap(int index, Disk disk) {}
 
-    Rebalancing(DiskChoice choice, DiskRoom room) {
+    /** @param excess how much fuller than its source a move that only widens the spread may leave its target */
+    Respreading(DiskChoice choice, DiskRoom room, DiskFill fill, double excess) {
+        this.fill = fill;
+        this.excess = excess;
         this.room = room;
         this.choice = choice;
     }
 
-    /** @param allowed false for disks that can't take a member now */
-    Optional<Swap> of(Volume volume, Predicate<Disk> allowed) {
-        VolumeKind kind = VolumeKind.of(volume);
-        Spread spread = choice.spread(kind);
-        List<DiskId> disks = volume.members().stream().map(Member::disk).toList();
+    Optional<Swap> of(PlannedVolume volume) {
+        VolumeKind kind = volume.kind;
+        Spread spread = volume.spread;
+        List<DiskId> disks = volume.disks;
         if (spread.isSatisfiedBy(disks)
                 && crowding(spread, disks) <= leastCrowding.computeIfAbsent(kind, this::leastCrowding)) {
             return Optional.empty();
         }
         return IntStream.range(0, disks.size())
+                .filter(volume::mayMove)
                 .boxed()
                 .sorted(Comparator.<Integer>comparingLong(index -> spread.crowding(disks.get(index), disks))
+                        .thenComparingDouble(index -> fill.of(disks.get(index)))
                         .thenComparingInt(index -> choice.memberships(disks.get(index)))
                         .reversed())
-                .flatMap(index -> better(spread, disks, index, allowed).map(disk -> new Swap(index, disk)).stream())
+                .flatMap(index -> better(volume, index).map(disk -> new Swap(index, disk)).stream())
                 .findFirst();
     }
 
-    private Optional<Disk> better(Spread spread, List<DiskId> disks, int index, Predicate<Disk> allowed) {
+    private Optional<Disk> better(PlannedVolume volume, int index) {
+        Spread spread = volume.spread;
+        List<DiskId> disks = volume.disks;
         List<DiskId> others = new ArrayList<>(disks);
         DiskId leaving = others.remove(index);
         boolean breaksRule = !spread.admits(leaving, others);
         long crowding = spread.crowding(leaving, others);
-        long bytes = room.meanBytes(leaving);
+        long bytes = volume.bytes;
         // All disks of a node that are not members are equally far from the members.
         Map<NodeId, Boolean> isBetter = new HashMap<>();
         return choice.best(
                 spread,
                 others,
-                disk -> allowed.test(disk)
+                disk -> disk.hasRoom()
                         && !disks.contains(disk.id())
                         && room.isAmple(disk, bytes)
-                        && (breaksRule || !choice.isOverloaded(disk.id()))
+                        && (breaksRule || !choice.isOverloaded(disk.id()) && keepsBalance(leaving, disk.id(), bytes))
                         && isBetter.computeIfAbsent(
                                 disk.node(),
                                 _ -> spread.admits(disk.id(), others)
                                         && (breaksRule || spread.crowding(disk.id(), others) < crowding)));
+    }
+
+    private boolean keepsBalance(DiskId source, DiskId target, long bytes) {
+        return bytes == 0 || !fill.knows(source) || !fill.knows(target) || fill.after(target, bytes) <= fill.after(source, -bytes) + excess;
     }
 
     /** Returns the lowest crowding that the usable disks allow. Volumes that already reach it need no search. */
