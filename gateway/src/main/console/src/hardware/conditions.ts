@@ -6,6 +6,7 @@ import {
   Lock,
   type LucideIcon,
   RefreshCw,
+  Snail,
   TriangleAlert,
   Unplug,
   Wrench,
@@ -20,6 +21,7 @@ export const CONDITIONS = {
   rebuilding: { tone: "warning", icon: RefreshCw, urgent: false },
   draining: { tone: "neutral", icon: ArrowUpFromLine, urgent: false },
   maintenance: { tone: "neutral", icon: Wrench, urgent: false },
+  slow: { tone: "warning", icon: Snail, urgent: true },
   nearlyFull: { tone: "warning", icon: TriangleAlert, urgent: false },
   full: { tone: "warning", icon: Lock, urgent: true },
   readOnly: { tone: "warning", icon: Lock, urgent: true },
@@ -55,6 +57,7 @@ export function conditionOfDisk(
   if (node.state !== "UP") return node.maintenanceUntil ? "maintenance" : "unreachable";
   if (disk.state === "READ_ONLY") return fill > FULL ? "full" : "readOnly";
   if (disk.draining) return "draining";
+  if (disk.slow) return "slow";
   if (filling) return "rebuilding";
   return fill > NEARLY_FULL ? "nearlyFull" : "healthy";
 }

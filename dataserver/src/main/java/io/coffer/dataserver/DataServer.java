@@ -411,6 +411,10 @@ public final class DataServer implements AutoCloseable, Measured {
             disk.gauge("coffer.disk.free.bytes", "Free space for chunks", status::freeBytes);
             disk.gauge("coffer.disk.live.bytes", "Bytes of chunks that can be read", status::liveBytes);
             disk.gauge(
+                    "coffer.disk.access.seconds",
+                    "Time for one access in the last ten seconds, without queueing; 0 while the disk is idle",
+                    () -> status.accessMicros() / 1e6);
+            disk.gauge(
                     "coffer.disk.healthy",
                     "1 while the disk reads and writes, else 0",
                     () -> status.state() == Disk.State.HEALTHY ? 1 : 0);

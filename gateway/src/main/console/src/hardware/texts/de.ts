@@ -38,6 +38,7 @@ export const de: typeof en = {
     rebuilding: "Wird aufgebaut",
     draining: "Wird geleert",
     maintenance: "In Wartung",
+    slow: "Langsam",
     nearlyFull: "Fast voll",
     full: "Voll",
     readOnly: "Nur lesbar",
@@ -53,6 +54,7 @@ export const de: typeof en = {
     rebuilding: "Die Platte erhält die Daten, die ihr fehlen. Sie müssen nichts tun.",
     draining: "Die Platte wird geleert, daher wandern ihre Daten auf andere Platten.",
     maintenance: "Der Knoten ist in Wartung, daher werden seine Daten nicht neu aufgebaut, solange er aus ist.",
+    slow: "Die Platte ist viel langsamer als die anderen und wird beim Lesen und Schreiben möglichst gemieden. Prüfen Sie Platte und Kabel, und ersetzen Sie die Platte, wenn sie langsam bleibt.",
     nearlyFull:
       "Weniger als ein Zehntel ist frei. Fügen Sie Platten hinzu oder löschen Sie Objekte, bevor sie voll ist.",
     full: "Die Platte nimmt nichts mehr an, bleibt aber lesbar. Löschen Sie Objekte, oder fügen Sie so viele Platten hinzu, wie das Schutzschema Teile hat.",

@@ -37,6 +37,7 @@ export const en = {
     rebuilding: "Rebuilding",
     draining: "Draining",
     maintenance: "In maintenance",
+    slow: "Slow",
     nearlyFull: "Nearly full",
     full: "Full",
     readOnly: "Read-only",
@@ -52,6 +53,7 @@ export const en = {
     rebuilding: "The disk is receiving the data that it lacks. You need not do anything.",
     draining: "The disk is being drained, so its data move to other disks.",
     maintenance: "The node is in maintenance, so its data are not rebuilt while it is down.",
+    slow: "The disk is much slower than its peers, so reads and writes avoid it where they can. Check the disk and its cable, and replace it if it stays slow.",
     nearlyFull: "Less than a tenth is free. Add disks or delete objects before it is full.",
     full: "The disk takes no more writes, but stays readable. Delete objects, or add as many disks as the protection scheme has chunks.",
     readOnly:

@@ -38,6 +38,7 @@ export const ko: typeof en = {
     rebuilding: "재구축 중",
     draining: "비우는 중",
     maintenance: "유지보수 중",
+    slow: "느림",
     nearlyFull: "거의 가득 참",
     full: "가득 참",
     readOnly: "읽기 전용",
@@ -53,6 +54,7 @@ export const ko: typeof en = {
     rebuilding: "디스크가 부족한 데이터를 받고 있습니다. 조치할 필요가 없습니다.",
     draining: "디스크를 비우는 중이므로 데이터가 다른 디스크로 이동합니다.",
     maintenance: "노드가 유지보수 중이므로 중단되어 있어도 데이터를 재구축하지 않습니다.",
+    slow: "디스크가 다른 디스크보다 훨씬 느려 읽기와 쓰기에서 가능한 한 제외됩니다. 디스크와 케이블을 점검하고, 계속 느리면 교체하세요.",
     nearlyFull: "여유 공간이 10% 미만입니다. 가득 차기 전에 디스크를 추가하거나 객체를 삭제하세요.",
     full: "디스크에 더 쓸 수 없지만 읽을 수는 있습니다. 객체를 삭제하거나 보호 방식의 청크 수만큼 디스크를 추가하세요.",
     readOnly:

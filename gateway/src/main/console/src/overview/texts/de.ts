@@ -29,6 +29,7 @@ export const de: typeof en = {
     DISK_FAILED: "Platte ausgefallen",
     DISK_MISSING: "Platte fehlt",
     DISK_READ_ONLY: "Platte schreibgeschützt",
+    DISK_SLOW: "Platte langsam",
     REPAIR_BLOCKED: "Reparatur blockiert",
     VOLUMES_DEGRADED: "Redundanz verringert",
     CHUNKS_AWAIT_REPAIR: "Reparatur ausstehend",

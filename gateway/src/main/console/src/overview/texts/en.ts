@@ -28,6 +28,7 @@ export const en = {
     DISK_FAILED: "Disk failed",
     DISK_MISSING: "Disk missing",
     DISK_READ_ONLY: "Disk read-only",
+    DISK_SLOW: "Disk slow",
     REPAIR_BLOCKED: "Repair blocked",
     VOLUMES_DEGRADED: "Redundancy reduced",
     CHUNKS_AWAIT_REPAIR: "Repair pending",

@@ -28,6 +28,7 @@ export const ko: typeof en = {
     DISK_FAILED: "디스크 장애",
     DISK_MISSING: "디스크 없음",
     DISK_READ_ONLY: "디스크 읽기 전용",
+    DISK_SLOW: "디스크 느림",
     REPAIR_BLOCKED: "복구 중단됨",
     VOLUMES_DEGRADED: "중복성 저하",
     CHUNKS_AWAIT_REPAIR: "복구 대기 중",

@@ -16,6 +16,7 @@ import java.util.Map;
  *     doesn't. Metadata with a lower one were restored from an older copy
  * @param repair the report of the disk's node, which comes with the first of its disks; {@link RepairReport#IDLE} with the others
  * @param members the bytes of each volume that has any on the disk; empty if the node's release does not report them
+ * @param accessMicros the recent time that the disk has needed for one access; 0 if it is unknown
  */
 public record DiskStatus(
         DiskId disk,
@@ -28,7 +29,8 @@ public record DiskStatus(
         String reason,
         long obeyedRevision,
         RepairReport repair,
-        Map<VolumeId, MemberBytes> members) {
+        Map<VolumeId, MemberBytes> members,
+        long accessMicros) {
     public DiskStatus {
         members = Map.copyOf(members);
     }
@@ -55,7 +57,8 @@ public record DiskStatus(
                 reason,
                 obeyedRevision,
                 RepairReport.IDLE,
-                Map.of());
+                Map.of(),
+                0);
     }
 
     /** A disk that remembers no revision. */
@@ -73,11 +76,49 @@ public record DiskStatus(
 
     public DiskStatus withRepair(RepairReport report) {
         return new DiskStatus(
-                disk, path, state, totalBytes, freeBytes, liveBytes, sequence, reason, obeyedRevision, report, members);
+                disk,
+                path,
+                state,
+                totalBytes,
+                freeBytes,
+                liveBytes,
+                sequence,
+                reason,
+                obeyedRevision,
+                report,
+                members,
+                accessMicros);
     }
 
     public DiskStatus withMembers(Map<VolumeId, MemberBytes> bytes) {
         return new DiskStatus(
-                disk, path, state, totalBytes, freeBytes, liveBytes, sequence, reason, obeyedRevision, repair, bytes);
+                disk,
+                path,
+                state,
+                totalBytes,
+                freeBytes,
+                liveBytes,
+                sequence,
+                reason,
+                obeyedRevision,
+                repair,
+                bytes,
+                accessMicros);
+    }
+
+    public DiskStatus withAccessMicros(long micros) {
+        return new DiskStatus(
+                disk,
+                path,
+                state,
+                totalBytes,
+                freeBytes,
+                liveBytes,
+                sequence,
+                reason,
+                obeyedRevision,
+                repair,
+                members,
+                micros);
     }
 }

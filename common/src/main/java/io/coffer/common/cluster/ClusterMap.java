@@ -203,6 +203,12 @@ public record ClusterMap(
         return least;
     }
 
+    /** See {@link Disk#slow}; false for an unknown disk. */
+    public boolean isSlow(DiskId id) {
+        Disk disk = disks.get(id);
+        return disk != null && disk.slow();
+    }
+
     /** See {@link Disk#isNearlyFull}; false for an unknown disk. */
     public boolean isNearlyFull(DiskId id) {
         Disk disk = disks.get(id);

@@ -13,9 +13,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path the mount point on its node, for display
  * @param draining whether an operator is emptying this disk alone; placement asks {@link ClusterMap#isDraining}, which includes its node
+ * @param slow whether it is much slower than its peers, so that reads and writes prefer other disks
  */
 public record Disk(
-        DiskId id, NodeId node, String path, State state, long totalBytes, long freeBytes, boolean draining) {
+        DiskId id,
+        NodeId node,
+        String path,
+        State state,
+        long totalBytes,
+        long freeBytes,
+        boolean draining,
+        boolean slow) {
     /** A disk is nearly full when its free space is below its size divided by this number. */
     private static final int NEARLY_FULL_FRACTION = 50;
 
@@ -46,9 +54,9 @@ public record Disk(
         }
     }
 
-    /** A disk that is not being drained. */
+    /** A disk that is neither slow nor being drained. */
     public Disk(DiskId id, NodeId node, String path, State state, long totalBytes, long freeBytes) {
-        this(id, node, path, state, totalBytes, freeBytes, false);
+        this(id, node, path, state, totalBytes, freeBytes, false, false);
     }
 
     /** Represents an unknown disk at a path, so that the empty mount point does not become a new disk until an operator allows it. */
@@ -92,11 +100,15 @@ public record Disk(
     }
 
     public Disk withReport(State newState, long newTotalBytes, long newFreeBytes) {
-        return new Disk(id, node, path, newState, newTotalBytes, newFreeBytes, draining);
+        return new Disk(id, node, path, newState, newTotalBytes, newFreeBytes, draining, slow);
     }
 
     public Disk withDraining(boolean other) {
-        return new Disk(id, node, path, state, totalBytes, freeBytes, other);
+        return new Disk(id, node, path, state, totalBytes, freeBytes, other, slow);
+    }
+
+    public Disk withSlow(boolean other) {
+        return new Disk(id, node, path, state, totalBytes, freeBytes, draining, other);
     }
 
     public ValueMessages.Disk toMessage() {
@@ -108,6 +120,7 @@ public record Disk(
                 .setTotalBytes(totalBytes)
                 .setFreeBytes(freeBytes)
                 .setDraining(draining)
+                .setSlow(slow)
                 .build();
     }
 
@@ -119,6 +132,7 @@ public record Disk(
                 State.fromMessage(m.getState()),
                 m.getTotalBytes(),
                 m.getFreeBytes(),
-                m.getDraining());
+                m.getDraining(),
+                m.getSlow());
     }
 }

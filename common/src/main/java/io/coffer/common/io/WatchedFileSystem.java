@@ -8,14 +8,16 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/** Another file system, whose calls are counted in {@link PendingCalls} while they may block. Thread-safe. */
+/** Another file system, whose calls are counted in {@link PendingCalls} while they may block, and whose transfers are timed. Thread-safe. */
 public final class WatchedFileSystem implements FileSystem {
     private final FileSystem files;
     private final PendingCalls calls;
+    private final AccessTimer timer;
 
-    public WatchedFileSystem(FileSystem files, PendingCalls calls) {
+    public WatchedFileSystem(FileSystem files, PendingCalls calls, AccessTimer timer) {
         this.files = files;
         this.calls = calls;
+        this.timer = timer;
     }
 
     @Override
@@ -75,7 +77,7 @@ public final class WatchedFileSystem implements FileSystem {
 
     @Override
     public FileSystem subdirectory(String path) {
-        return new WatchedFileSystem(files.subdirectory(path), calls);
+        return new WatchedFileSystem(files.subdirectory(path), calls, timer);
     }
 
     @Override
@@ -97,7 +99,9 @@ public final class WatchedFileSystem implements FileSystem {
 
         @Override
         public int read(ByteBuffer target, long position) throws IOException {
-            return calls.call(READ, () -> file.read(target, position));
+            return calls.call(
+                    READ,
+                    () -> timer.time(AccessTimer.Kind.READ, target.remaining(), () -> file.read(target, position)));
         }
 
         @Override
@@ -112,17 +116,25 @@ public final class WatchedFileSystem implements FileSystem {
 
         @Override
         public void write(ByteBuffer source, long position) throws IOException {
-            calls.run(WRITE, () -> file.write(source, position));
+            timed(AccessTimer.Kind.WRITE, source.remaining(), () -> file.write(source, position));
         }
 
         @Override
         public void writeUncached(ByteBuffer source, long position) throws IOException {
-            calls.run(WRITE, () -> file.writeUncached(source, position));
+            timed(AccessTimer.Kind.WRITE, source.remaining(), () -> file.writeUncached(source, position));
         }
 
         @Override
         public void sync() throws IOException {
-            calls.run(WRITE, file::sync);
+            timed(AccessTimer.Kind.SYNC, 0, file::sync);
+        }
+
+        private void timed(AccessTimer.Kind kind, long bytes, PendingCalls.Action<IOException> action)
+                throws IOException {
+            timer.time(kind, bytes, () -> {
+                calls.run(WRITE, action);
+                return kind;
+            });
         }
 
         @Override

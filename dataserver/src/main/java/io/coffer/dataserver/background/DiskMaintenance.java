@@ -60,6 +60,7 @@ public final class DiskMaintenance {
                 job("freeing", elapsed -> free()),
                 job("looking at the space", this::checkSpace),
                 job("noting the cluster map", this::storeObeyed),
+                job("probing", elapsed -> disk.speed().probe(elapsed)),
                 job("compaction", this::compact),
                 job("scrubbing", this::scrub));
         disk.scrub().startAt(random);

@@ -48,6 +48,7 @@ public final class Maintenance implements AutoCloseable {
 
     /** Keeps a disk in order from now on, and closes it in the end. */
     public void start(ChunkDisk disk) {
+        disk.speed().timer().start(ticker);
         DiskMaintenance maintenance = new DiskMaintenance(disk, rates, random.nextLong());
         Thread thread = threads.unstarted("maintenance " + disk.path(), () -> run(maintenance));
         running.add(new Upkeep(disk, thread));
@@ -65,7 +66,10 @@ public final class Maintenance implements AutoCloseable {
 
     private void watch() {
         while (pause(closed, TICK)) {
-            running.forEach(upkeep -> upkeep.disk().hangWatch().tick());
+            for (Upkeep upkeep : running) {
+                upkeep.disk().hangWatch().tick();
+                upkeep.disk().speed().timer().tick();
+            }
         }
     }
 

@@ -23,6 +23,7 @@ public final class ObeyedMaps implements Supplier<ClusterMap> {
         ClusterMap map = maps.get();
         for (ChunkDisk disk : disks) {
             disk.obey(map);
+            disk.speed().follow(map);
         }
         return map;
     }

@@ -14,6 +14,7 @@ import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.PendingCalls;
 import io.coffer.dataserver.disk.DiskDirectory;
 import io.coffer.dataserver.disk.DiskOptions;
+import io.coffer.dataserver.disk.DiskSpeed;
 import io.coffer.dataserver.disk.HangWatch;
 import io.coffer.dataserver.disk.LocalDisk;
 import io.coffer.dataserver.disk.Region;
@@ -525,18 +526,12 @@ public final class ChunkDisk implements AutoCloseable {
         return disk.health().hangWatch();
     }
 
+    public DiskSpeed speed() {
+        return disk.speed();
+    }
+
     public DiskStatus status() {
-        return new DiskStatus(
-                        id(),
-                        path(),
-                        disk.health().state(),
-                        disk.totalBytes(),
-                        disk.freeBytes(),
-                        uses.liveBytes(),
-                        disk.durableBefore(),
-                        disk.health().reason(),
-                        disk.directory().obeyedRevision())
-                .withMembers(uses.memberBytes(disk));
+        return disk.status(uses.liveBytes()).withMembers(uses.memberBytes(disk));
     }
 
     /** Fails the disk if the map gives it to another node. Otherwise it remembers the revision after {@link #storeObeyed}, or when it is closed. */

@@ -1,12 +1,12 @@
 package io.coffer.dataserver.disk;
 
 import io.coffer.common.chunk.ChunkException;
+import io.coffer.common.chunk.DiskStatus;
 import io.coffer.common.concurrent.Threads;
 import io.coffer.common.io.FileSystem;
 import io.coffer.common.io.NoSpaceException;
 import io.coffer.common.io.PendingCalls;
 import io.coffer.common.io.StorageFile;
-import io.coffer.common.io.WatchedFileSystem;
 import io.coffer.dataserver.format.DeadRecord;
 import io.coffer.dataserver.format.DiskIdentity;
 import io.coffer.dataserver.format.Mark;
@@ -42,6 +42,7 @@ public final class LocalDisk implements AutoCloseable {
     private final DiskDirectory directory;
     private final DiskOptions options;
     private final DiskHealth health;
+    private final DiskSpeed speed;
     private final DiskSpace space;
     private final SegmentTable table;
     private final OpenSegments openSegments;
@@ -56,8 +57,8 @@ public final class LocalDisk implements AutoCloseable {
         this.directory = directory;
         this.options = options;
         health = new DiskHealth(directory.path(), directory.hangWatch());
-        FileSystem files =
-                new WatchedFileSystem(directory.files(), health.hangWatch().calls());
+        speed = new DiskSpeed(directory, health);
+        FileSystem files = speed.files();
         space = new DiskSpace(files, directory.path(), health, options, hooks.liveBytes);
         if (directory.readOnly()) {
             health.readOnly("mounted read-only");
@@ -126,6 +127,10 @@ public final class LocalDisk implements AutoCloseable {
 
     public DiskIdentity identity() {
         return directory.identity();
+    }
+
+    public DiskSpeed speed() {
+        return speed;
     }
 
     public DiskHealth health() {
@@ -379,6 +384,20 @@ public final class LocalDisk implements AutoCloseable {
         if (directory.isRemoved()) {
             health.failed("its directory was removed, emptied or unmounted");
         }
+    }
+
+    public DiskStatus status(long liveBytes) {
+        return new DiskStatus(
+                        identity().disk(),
+                        directory.path(),
+                        health.state(),
+                        totalBytes(),
+                        freeBytes(),
+                        liveBytes,
+                        durableBefore(),
+                        health.reason(),
+                        directory.obeyedRevision())
+                .withAccessMicros(speed.timer().accessMicros());
     }
 
     public long totalBytes() {

@@ -12,6 +12,7 @@ import io.coffer.common.metadata.MetadataUnavailableException;
 import io.coffer.common.metadata.RefusedException;
 import io.coffer.common.metadata.cluster.NodeCommand.ReportDisk;
 import io.coffer.common.time.Ticker;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +33,7 @@ final class DiskReporter implements Step {
     private final Groups groups;
     private final OrphanNotes notes;
     private final Ticker ticker;
+    private final SlowDisks slowDisks;
     private final Map<DiskId, Reported> reported = new HashMap<>();
 
     /** The time since which each disk has been absent from its node's reports. */
@@ -59,6 +61,7 @@ final class DiskReporter implements Step {
         this.groups = groups;
         this.notes = notes;
         this.ticker = ticker;
+        this.slowDisks = new SlowDisks(calls, ticker);
     }
 
     @Override
@@ -72,10 +75,12 @@ final class DiskReporter implements Step {
         Map<NodeId, List<Disk>> disks = map.disks().values().stream()
                 .sorted(Comparator.comparing(disk -> disk.id().value()))
                 .collect(Collectors.groupingBy(Disk::node));
+        List<DiskStatus> all = new ArrayList<>();
         for (Node node : map.nodes().values().stream()
                 .sorted(Comparator.comparing(node -> node.id().value()))
                 .toList()) {
             List<DiskStatus> named = statuses.of(node);
+            all.addAll(named);
             notes.compare(named);
             if (!named.isEmpty()) {
                 giveUpUnnamed(disks.getOrDefault(node.id(), List.of()), named);
@@ -87,6 +92,7 @@ final class DiskReporter implements Step {
                 }
             }
         }
+        slowDisks.review(map, all);
         return Progress.DONE;
     }
 

@@ -72,7 +72,8 @@ final class RenewedMap {
                             disk.state(),
                             disk.totalBytes(),
                             disk.freeBytes(),
-                            known != null && known.draining()));
+                            known != null && known.draining(),
+                            false));
             if (known == null) {
                 tx.put(
                         ClusterRows.DISK_REPORTS,

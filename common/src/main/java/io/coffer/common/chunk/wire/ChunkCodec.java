@@ -113,6 +113,7 @@ public final class ChunkCodec {
                     .setSequence(status.sequence())
                     .setReason(status.reason())
                     .setObeyedRevision(status.obeyedRevision())
+                    .setAccessMicros(status.accessMicros())
                     .setMembers(MemberBytes.toMessage(status.members()))
                     .setRepair(status.repair().toMessage());
         }
@@ -132,7 +133,8 @@ public final class ChunkCodec {
                         status.getReason(),
                         status.getObeyedRevision(),
                         RepairReport.fromMessage(status.getRepair()),
-                        MemberBytes.fromMessage(status.getMembers())))
+                        MemberBytes.fromMessage(status.getMembers()),
+                        status.getAccessMicros()))
                 .toList();
     }
 

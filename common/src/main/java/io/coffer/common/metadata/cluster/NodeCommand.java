@@ -14,6 +14,7 @@ import io.coffer.common.metadata.SystemGroupCommand;
 import io.coffer.proto.metadata.AdoptionMessages;
 import io.coffer.proto.metadata.ClusterMessages;
 import io.coffer.proto.metadata.CommandMessages;
+import io.coffer.proto.metadata.FaultMessages;
 import java.util.Collection;
 import java.util.List;
 
@@ -161,6 +162,18 @@ public sealed interface NodeCommand<R extends Reply> extends SystemGroupCommand<
                     m.getTotalBytes(),
                     m.getFreeBytes(),
                     m.getSequence());
+        }
+    }
+
+    /** Marks a disk as much slower than its peers, or removes the mark. */
+    record SetDiskSlow(DiskId disk, boolean slow) implements NodeCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getSetDiskSlowBuilder().setDisk(IdCodec.encode(disk)).setSlow(slow);
+        }
+
+        public static SetDiskSlow fromMessage(FaultMessages.SetDiskSlow m) {
+            return new SetDiskSlow(IdCodec.disk(m.getDisk()), m.getSlow());
         }
     }
 

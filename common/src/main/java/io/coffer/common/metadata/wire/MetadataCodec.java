@@ -134,6 +134,7 @@ public final class MetadataCodec {
             case SET_NODE_DRAINING -> NodeCommand.SetNodeDraining.fromMessage(m.getSetNodeDraining());
             case REMOVE_NODE -> NodeCommand.RemoveNode.fromMessage(m.getRemoveNode());
             case REGISTER_DISK -> NodeCommand.RegisterDisk.fromMessage(m.getRegisterDisk());
+            case SET_DISK_SLOW -> NodeCommand.SetDiskSlow.fromMessage(m.getSetDiskSlow());
             case REPORT_DISK -> NodeCommand.ReportDisk.fromMessage(m.getReportDisk());
             case ADOPT_DISKS -> NodeCommand.AdoptDisks.fromMessage(m.getAdoptDisks());
             case SET_NODE_MAINTENANCE -> NodeCommand.SetNodeMaintenance.fromMessage(m.getSetNodeMaintenance());

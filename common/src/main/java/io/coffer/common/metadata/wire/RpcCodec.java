@@ -73,6 +73,7 @@ public final class RpcCodec {
                     .setSequence(disk.sequence())
                     .setReason(disk.reason())
                     .setObeyedRevision(disk.obeyedRevision())
+                    .setAccessMicros(disk.accessMicros())
                     .setMembers(MemberBytes.toMessage(disk.members()))
                     .setRepair(disk.repair().toMessage()));
         }
@@ -95,7 +96,8 @@ public final class RpcCodec {
                                 disk.getReason(),
                                 disk.getObeyedRevision(),
                                 RepairReport.fromMessage(disk.getRepair()),
-                                MemberBytes.fromMessage(disk.getMembers()))),
+                                MemberBytes.fromMessage(disk.getMembers()),
+                                disk.getAccessMicros())),
                 m.getMillis(),
                 known(m.getOldestVersion(), m.getNewestVersion()),
                 m.hasSelf() ? Optional.of(Node.fromMessage(m.getSelf())) : Optional.empty());

@@ -17,6 +17,7 @@ public enum AlarmKind {
     DISK_FAILED(Severity.WARNING),
     DISK_MISSING(Severity.WARNING),
     DISK_READ_ONLY(Severity.WARNING),
+    DISK_SLOW(Severity.WARNING),
     REPAIR_BLOCKED(Severity.WARNING),
     DRAIN_BLOCKED(Severity.WARNING),
     VOLUMES_DEGRADED(Severity.WARNING),

@@ -28,6 +28,7 @@ final class HardwareAlarms {
         HardwareAlarms rules = new HardwareAlarms(found);
         found.map().nodes().values().forEach(rules::node);
         found.disks().forEach(rules::disk);
+        found.disks().forEach(rules::slowDisk);
         rules.openVolumes();
         rules.fullestDisk();
         rules.forecast();
@@ -79,6 +80,16 @@ final class HardwareAlarms {
                     disk,
                     "The disk has failed" + because,
                     "Mount a new disk at its path, and declare the old one lost.");
+        }
+    }
+
+    private void slowDisk(Disk disk) {
+        if (disk.slow() && disk.isInUse(found.map().nodes().get(disk.node()))) {
+            add(
+                    AlarmKind.DISK_SLOW,
+                    disk,
+                    "The disk is much slower than its peers, so reads and writes avoid it where they can.",
+                    "Check the disk, its cable and other programs that use it. Replace it if it stays slow.");
         }
     }
 

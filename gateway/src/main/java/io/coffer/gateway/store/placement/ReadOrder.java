@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Orders the replicas of an extent for reading. Complete, responsive members come first, the nearest ahead and equally near ones in
- * rotation. Members that may lack the extent follow, and those that are not expected to answer come last.
+ * rotation. Members that may lack the extent follow, then slow disks, and those that are not expected to answer come last.
  */
 public final class ReadOrder {
     private ReadOrder() {}
@@ -40,22 +40,38 @@ public final class ReadOrder {
         int width = volume.members().size();
         if (width == 1 && volume.members().getFirst().previous() == null) {
             Member only = volume.members().getFirst();
-            return List.of(rank(map, 0, only.location(), only, avoided, "").copy());
+            return List.of(
+                    rank(map, 0, only.location(), only, avoided, "", false).copy());
         }
+        boolean skipSlow = sufficesWithoutSlowDisks(map, volume, avoided);
         List<Ranked> ranked = new ArrayList<>(width);
         for (int i = 0; i < width; i++) {
             int index = (int) Math.floorMod(turn + i, (long) width);
             Member member = volume.members().get(index);
-            ranked.add(rank(map, index, member.location(), member, avoided, location));
+            ranked.add(rank(map, index, member.location(), member, avoided, location, skipSlow));
             Member.Location previous = member.previous();
             if (previous != null) {
-                ranked.add(rank(map, index, previous, null, avoided, location));
+                ranked.add(rank(map, index, previous, null, avoided, location, skipSlow));
             }
         }
         return ranked.stream()
                 .sorted(Comparator.comparingInt(Ranked::rank))
                 .map(Ranked::copy)
                 .toList();
+    }
+
+    /** Otherwise, reading around a slow disk would wait for members that do not answer at all. */
+    private static boolean sufficesWithoutSlowDisks(ClusterMap map, Volume volume, Predicate<Member.Location> avoided) {
+        int prompt = 0;
+        for (Member member : volume.members()) {
+            if (member.isCurrent()
+                    && !map.isSlow(member.disk())
+                    && map.answers(member.location())
+                    && !avoided.test(member.location())) {
+                prompt++;
+            }
+        }
+        return prompt >= volume.scheme().readQuorum();
     }
 
     /** How many parts of a location are compared. */
@@ -68,7 +84,8 @@ public final class ReadOrder {
             Member.Location place,
             @Nullable Member member,
             Predicate<Member.Location> avoided,
-            String location) {
+            String location,
+            boolean skipSlow) {
         Node node = map.nodes().get(place.node());
         Disk disk = map.disks().get(place.disk());
         boolean answers = node != null
@@ -78,13 +95,15 @@ public final class ReadOrder {
                 && !avoided.test(place);
         int likelihood = member == null ? 2 : member.isCurrent() ? 0 : member.isBehindFromTheStart() ? 3 : 1;
         int distance = node == null ? PARTS : distance(location, node.location());
+        boolean skipped = skipSlow && map.isSlow(place.disk());
+        int tier = !answers ? 2 : skipped ? 1 : 0;
         Copy copy = new Copy(
                 index,
                 place,
                 likelihood == 0,
-                answers,
+                tier == 0,
                 node != null && !node.address().isEmpty());
-        return new Ranked(copy, ((answers ? 0 : 1) * 4 + likelihood) * (PARTS + 1) + distance);
+        return new Ranked(copy, (tier * 4 + likelihood) * (PARTS + 1) + distance);
     }
 
     /** 0 on the same host, and when the reader is nowhere in particular. */

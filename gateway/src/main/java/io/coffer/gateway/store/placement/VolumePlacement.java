@@ -35,7 +35,7 @@ public final class VolumePlacement {
     /**
      * The open volumes of a policy, as far as the map says.
      *
-     * @param preferred all members take writes, and none is on a draining or nearly full disk
+     * @param preferred all members take writes, and none is on a draining, slow or nearly full disk
      * @param spared the other volumes whose members all take writes
      * @param withQuorum enough members take writes, and the others can catch up; this includes the other two
      */
@@ -180,7 +180,7 @@ public final class VolumePlacement {
 
     private static boolean isSpared(ClusterMap map, Volume volume) {
         for (Member member : volume.members()) {
-            if (map.isDraining(member.disk()) || map.isNearlyFull(member.disk())) {
+            if (map.isDraining(member.disk()) || map.isSlow(member.disk()) || map.isNearlyFull(member.disk())) {
                 return true;
             }
         }

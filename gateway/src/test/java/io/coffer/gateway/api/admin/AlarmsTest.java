@@ -139,6 +139,13 @@ final class AlarmsTest extends AdminFixture {
     }
 
     @Test
+    void aSlowDiskIsNamedAndCostsNoTolerance() {
+        disks.set(1, disks.get(1).withSlow(true));
+        assertThat(expect(AlarmKind.DISK_SLOW).get("diskId").asString()).isEqualTo(disk(1).toString());
+        assertThat(tolerance()).isEqualTo("2 disk, 2 host");
+    }
+
+    @Test
     void aClusterWithoutVolumesIsNotHealthy() {
         hasVolume = false;
         expect(AlarmKind.NO_OPEN_VOLUME);

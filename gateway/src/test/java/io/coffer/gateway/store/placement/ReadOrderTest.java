@@ -112,4 +112,17 @@ class ReadOrderTest {
         assertThat(numbers("", 3, member(place(0, "", Node.State.LOST, Disk.State.FAILED))))
                 .containsExactly(0);
     }
+
+    @Test
+    void aSlowDiskIsReadOnlyWhenTheOthersDoNotSuffice() {
+        Member[] members = {member(place(0)), member(place(1)), member(place(2))};
+        disks.set(0, disks.getFirst().withSlow(true));
+        avoided.add(members[1].location());
+        assertThat(numbers("s/r/h0", 0, members)).containsExactly(2, 0, 1);
+        assertThat(order("", 0, members)).extracting(ReadOrder.Copy::answers).containsExactly(true, false, false);
+
+        avoided.add(members[2].location());
+        assertThat(numbers("", 1, members)).containsExactly(0, 1, 2);
+        assertThat(order("", 1, members).getFirst().answers()).isTrue();
+    }
 }

@@ -227,6 +227,20 @@ class VolumePlacementTest {
         assertThat(VolumePlacement.isFull(map(), "other")).isFalse();
     }
 
+    @Test
+    void aSlowDiskGetsWritesOnlyWhereNoOtherVolumeHasAllItsMembers() {
+        for (int disk = 0; disk < 4; disk++) {
+            disk(disk, Disk.State.HEALTHY);
+        }
+        disks.set(0, disks.getFirst().withSlow(true));
+        Volume slow = volume("p", Volume.State.OPEN, 0, 1, 2);
+        Volume fast = volume("p", Volume.State.OPEN, 1, 2, 3);
+        assertThat(List.of(choose(0, 0), choose(1, 0))).containsOnly(Optional.of(fast));
+
+        avoided.add(fast.members().getLast().location());
+        assertThat(List.of(choose(0, 0), choose(1, 0))).containsOnly(Optional.of(slow));
+    }
+
     private Optional<Volume> choose(long turn, long now) {
         return new VolumePlacement(map())
                 .choose(new VolumePlacement.Request("p", refused::contains, avoided::contains, wholeOnly), turn, now);

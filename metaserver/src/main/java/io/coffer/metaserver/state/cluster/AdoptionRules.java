@@ -72,7 +72,15 @@ final class AdoptionRules {
     private static void move(Transaction tx, Disk disk, NodeId node, String path) {
         NodeRules.put(
                 tx,
-                new Disk(disk.id(), node, path, disk.state(), disk.totalBytes(), disk.freeBytes(), disk.draining()));
+                new Disk(
+                        disk.id(),
+                        node,
+                        path,
+                        disk.state(),
+                        disk.totalBytes(),
+                        disk.freeBytes(),
+                        disk.draining(),
+                        false));
         if (!disk.path().isEmpty()) {
             NodeRules.put(tx, Disk.placeholder(disk.node(), disk.path()));
         }

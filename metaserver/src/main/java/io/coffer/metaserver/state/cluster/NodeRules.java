@@ -51,6 +51,7 @@ public final class NodeRules {
             case NodeCommand.RemoveNode c -> removeNode(tx, stamp, c);
             case NodeCommand.RegisterDisk c -> registerDisk(tx, stamp, c);
             case NodeCommand.ReportDisk c -> reportDisk(tx, stamp, c);
+            case NodeCommand.SetDiskSlow c -> setSlow(tx, c);
             case NodeCommand.RemoveDisk c -> removeDisk(tx, c);
             case NodeCommand.AdoptDisks c -> AdoptionRules.adopt(tx, c);
             case NodeCommand.ReassignDisk c -> AdoptionRules.reassign(tx, c);
@@ -150,7 +151,10 @@ public final class NodeRules {
         if (existing != null && !existing.node().equals(disk.node())) {
             throw new RefusedException(Refusal.INVALID_ARGUMENT, "the disk belongs to another node");
         }
-        put(tx, disk.withDraining(existing != null && existing.draining()));
+        put(
+                tx,
+                disk.withDraining(existing != null && existing.draining())
+                        .withSlow(existing != null && existing.slow()));
         if (existing != null) {
             DiskReport report = tx.get(ClusterRows.DISK_REPORTS, ClusterRows.diskReport(disk.id()));
             VolumeRules.markBehind(tx, disk.id(), missingSince(report, c.sequence()));
@@ -176,6 +180,11 @@ public final class NodeRules {
         Disk disk = requireDisk(tx, c.disk());
         put(tx, disk.withReport(c.state(), c.totalBytes(), c.freeBytes()));
         remember(tx, stamp, disk.id(), c.sequence());
+        return Reply.DONE;
+    }
+
+    static Reply setSlow(Transaction tx, NodeCommand.SetDiskSlow c) throws RefusedException {
+        put(tx, requireDisk(tx, c.disk()).withSlow(c.slow()));
         return Reply.DONE;
     }
 

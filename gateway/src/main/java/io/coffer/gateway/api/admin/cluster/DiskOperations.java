@@ -52,6 +52,9 @@ final class DiskOperations {
             @Meaning("Why it isn't healthy; empty when it is.")
             String reason,
 
+            @Meaning("Whether it is much slower than its peers, so that reads and writes avoid it.")
+            boolean slow,
+
             long totalBytes,
             long freeBytes,
 
@@ -93,6 +96,7 @@ final class DiskOperations {
                         disk.state() == Disk.State.HEALTHY
                                 ? ""
                                 : DiskStates.reason(disk, told.computeIfAbsent(disk.node(), node -> ask(map, node))),
+                        disk.slow() && disk.isInUse(map.nodes().get(disk.node())),
                         disk.totalBytes(),
                         disk.freeBytes(),
                         disk.isPlaceholder(),
