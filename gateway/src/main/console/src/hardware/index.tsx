@@ -14,6 +14,7 @@ import { Floor } from "./Floor";
 import { Groups } from "./Groups";
 import "./hardware.css";
 import { spaceOf, useInventory } from "./inventory";
+import { LostVolumes } from "./LostVolumes";
 import { Nodes } from "./Nodes";
 import { Panel } from "./Panel";
 import { Rebalance } from "./Rebalance";
@@ -66,6 +67,7 @@ export default function Hardware() {
                   <>
                     <Repair />
                     <Rebalance />
+                    <LostVolumes />
                     <Attention {...inventory} />
                     <Floor {...inventory} />
                   </>

@@ -110,6 +110,19 @@ export const de: typeof en = {
   leftToMove: "Noch zu verschieben",
   moveEstimate: (size: string, time: string) => `${size}, Dauer etwa ${time}`,
 
+  lostVolumes: "Irreparable Volumes",
+  lostVolumesText:
+    "Zu viele ihrer Platten wurden für verloren erklärt. Speichern Sie die Liste ihrer Objekte, und geben Sie die Volumes dann auf.",
+  saveLostObjects: "Liste der Objekte speichern",
+  giveUp: "Aufgeben",
+  giveUpTitle: (id: string) => `Volume ${id} aufgeben`,
+  giveUpText:
+    "Seine Objekte werden unlesbar, auch wenn eine Platte zurückkehrt. Sie können sie danach löschen oder überschreiben. Das lässt sich nicht rückgängig machen.",
+  discardReadable: "Auch die noch lesbaren Objekte aufgeben",
+  lostUnlisted: (id: string) => `Volume ${id}: Seine Objekte wurden noch nicht aufgelistet.`,
+  lostCounts: (id: string, lost: number, readable: number, unknown: number) =>
+    `Objekte in Volume ${id}: ${count(lost)} verloren, ${count(readable)} lesbar, ${count(unknown)} ungewiss.`,
+
   dataSafe: "Keine Daten sind verloren",
   dataRebuilt: "Die anderen Platten genügen, um alles hier Gespeicherte zu liefern und wieder aufzubauen.",
   dataElsewhere: "Kein Volume hat hier noch Daten.",

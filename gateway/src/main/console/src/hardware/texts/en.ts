@@ -106,6 +106,18 @@ export const en = {
   leftToMove: "Left to move",
   moveEstimate: (size: string, time: string) => `${size}, in about ${time}`,
 
+  lostVolumes: "Volumes beyond repair",
+  lostVolumesText: "Too many of their disks were declared lost. Save the list of their objects, and then give them up.",
+  saveLostObjects: "Save the list of objects",
+  giveUp: "Give up",
+  giveUpTitle: (id: string) => `Give up volume ${id}`,
+  giveUpText:
+    "Its objects become unreadable, even if a disk returns. You can then delete or overwrite them. This cannot be undone.",
+  discardReadable: "Also give up the objects that are still readable",
+  lostUnlisted: (id: string) => `Volume ${id}: its objects have not been listed yet.`,
+  lostCounts: (id: string, lost: number, readable: number, unknown: number) =>
+    `Objects in volume ${id}: ${count(lost)} lost, ${count(readable)} readable, ${count(unknown)} unknown.`,
+
   dataSafe: "No data are lost",
   dataRebuilt: "The other disks hold enough to serve and rebuild everything that was stored here.",
   dataElsewhere: "No volume has data here any more.",

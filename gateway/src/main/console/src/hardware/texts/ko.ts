@@ -107,6 +107,18 @@ export const ko: typeof en = {
   leftToMove: "남은 이동량",
   moveEstimate: (size: string, time: string) => `${size}, 약 ${time} 소요`,
 
+  lostVolumes: "복구할 수 없는 볼륨",
+  lostVolumesText: "손실로 선언된 디스크가 너무 많습니다. 객체 목록을 저장한 다음 볼륨을 포기하세요.",
+  saveLostObjects: "객체 목록 저장",
+  giveUp: "포기",
+  giveUpTitle: (id: string) => `볼륨 ${id} 포기`,
+  giveUpText:
+    "디스크가 돌아와도 이 볼륨의 객체는 읽을 수 없게 됩니다. 이후 객체를 삭제하거나 덮어쓸 수 있습니다. 되돌릴 수 없습니다.",
+  discardReadable: "아직 읽을 수 있는 객체도 포기",
+  lostUnlisted: (id: string) => `볼륨 ${id}: 객체 목록을 아직 만들지 않았습니다.`,
+  lostCounts: (id: string, lost: number, readable: number, unknown: number) =>
+    `볼륨 ${id}의 객체: 손실 ${count(lost)}개, 읽기 가능 ${count(readable)}개, 확인 불가 ${count(unknown)}개.`,
+
   dataSafe: "손실된 데이터가 없습니다",
   dataRebuilt: "다른 디스크만으로 여기에 저장된 모든 데이터를 제공하고 재구축할 수 있습니다.",
   dataElsewhere: "이곳에 데이터를 가진 볼륨이 더 이상 없습니다.",

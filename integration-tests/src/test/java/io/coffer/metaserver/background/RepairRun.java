@@ -69,7 +69,8 @@ final class RepairRun implements AutoCloseable {
     void live() {
         for (int phase = 0; phase < PHASES; phase++) {
             troubles = 30 << random.nextInt(4);
-            shortages.begin();
+            cluster.slowSpells.begin();
+shortages.begin();
             network.chaos = true;
             for (int event = 0; event < EVENTS; event++) {
                 pauses = 0;
@@ -85,6 +86,7 @@ final class RepairRun implements AutoCloseable {
                 return;
             }
         }
+        cluster.slowSpells.end();
         interventions.retireDisk(obstacle -> requireNone(until(obstacle, this::repairRound)));
         calm();
         tidyUp();

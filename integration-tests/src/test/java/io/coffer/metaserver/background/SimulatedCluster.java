@@ -69,6 +69,7 @@ final class SimulatedCluster implements ChunkStores, AutoCloseable {
     final MemoryMetadata metadata;
     final Bucket bucket;
     final Ledger ledger;
+final SlowSpells slowSpells = new SlowSpells(this);
     final List<SimulatedNode> nodes = new ArrayList<>();
 
     private final Map<NodeId, SimulatedNode> nodesById = new HashMap<>();

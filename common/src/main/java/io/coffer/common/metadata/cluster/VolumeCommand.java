@@ -1,5 +1,6 @@
 package io.coffer.common.metadata.cluster;
 
+import io.coffer.proto.metadata.FaultMessages;
 import io.coffer.common.cluster.Volume;
 import io.coffer.common.codec.Messages;
 import io.coffer.common.id.VolumeId;
@@ -51,6 +52,21 @@ public sealed interface VolumeCommand<R extends Reply> extends SystemGroupComman
 
         public static DeleteVolume fromMessage(ReclaimMessages.DeleteVolume m) {
             return new DeleteVolume(new VolumeId(m.getVolume()), m.getExpectedEpoch());
+        }
+    }
+
+    /**
+     * Takes a read-only volume off the map although objects still name it. It is refused with STALE_EPOCH unless the volume still has
+     * {@code expectedEpoch} and is still beyond repair.
+     */
+    record GiveUpVolume(VolumeId volume, long expectedEpoch) implements VolumeCommand<Reply.Done> {
+        @Override
+        public void writeTo(CommandMessages.Command.Builder envelope) {
+            envelope.getGiveUpVolumeBuilder().setVolume(volume.value()).setExpectedEpoch(expectedEpoch);
+        }
+
+        public static GiveUpVolume fromMessage(FaultMessages.GiveUpVolume m) {
+            return new GiveUpVolume(new VolumeId(m.getVolume()), m.getExpectedEpoch());
         }
     }
 

@@ -148,7 +148,8 @@ public final class MetadataCodec {
             case SET_DEFAULT_POLICY -> ProtectionCommand.SetDefaultPolicy.fromMessage(m.getSetDefaultPolicy());
             case CREATE_VOLUME -> VolumeCommand.CreateVolume.fromMessage(m.getCreateVolume());
             case UPDATE_VOLUME -> VolumeCommand.UpdateVolume.fromMessage(m.getUpdateVolume());
-            case DELETE_VOLUME -> VolumeCommand.DeleteVolume.fromMessage(m.getDeleteVolume());
+            case GIVE_UP_VOLUME -> VolumeCommand.GiveUpVolume.fromMessage(m.getGiveUpVolume());
+case DELETE_VOLUME -> VolumeCommand.DeleteVolume.fromMessage(m.getDeleteVolume());
             case MARK_BEHIND -> VolumeCommand.MarkBehind.fromMessage(m.getMarkBehind());
             case MEMBER_CAUGHT_UP -> VolumeCommand.MemberCaughtUp.fromMessage(m.getMemberCaughtUp());
             case RAISE_GROUP_VERSION -> RaiseGroupVersion.fromMessage(m.getRaiseGroupVersion());

@@ -67,7 +67,7 @@ public final class AdminCommand implements Callable<Integer> {
             ProfileCommand.class,
             ProtectionCommand.class,
             TokenCommand.class,
-            ListingCommands.Volumes.class,
+            VolumeCommand.class,
             RepairCommand.class,
             RebalanceCommand.class,
             UpgradeCommand.class,

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** The nouns that can only be listed: {@code coffer admin bucket|region|volume list}, and the other commands about buckets. */
+/** The nouns that can only be listed: {@code coffer admin bucket|region list}, and the other commands about buckets. */
 final class ListingCommands {
     private ListingCommands() {}
 
@@ -119,13 +119,6 @@ final class ListingCommands {
     static final class Certificates extends Listing {
         Certificates() {
             super("certificates", List.of("kind", "name", "node", "expires", "state"));
-        }
-    }
-
-    @Command(name = "volume", description = "Volumes and the disks that hold them.", mixinStandardHelpOptions = true)
-    static final class Volumes extends Listing {
-        Volumes() {
-            super("volumes", List.of("volumeId", "epoch", "policy", "scheme", "state", "behind", "members"));
         }
     }
 }

@@ -33,13 +33,12 @@ final class VerifyText {
             reasons.add(
                     "chunk " + chunk.path("index").asInt(0) + " " + words(chunk.path("state")) + " on " + place(chunk));
         }
-        return printable("%-12s %s/%s%s: %s"
-                .formatted(
-                        verdict,
-                        object.path("bucket").asString(""),
-                        object.path("key").asString(""),
-                        which(object),
-                        reasons));
+        return printable("%-12s %s: %s".formatted(verdict, name(object), reasons));
+    }
+
+    /** The bucket and key of a listed object, with its version or part. */
+    static String name(JsonNode object) {
+        return object.path("bucket").asString("") + "/" + object.path("key").asString("") + which(object);
     }
 
     private static String which(JsonNode object) {

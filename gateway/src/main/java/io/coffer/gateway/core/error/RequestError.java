@@ -165,6 +165,7 @@ public enum RequestError {
     NO_SUCH_VERSION("NoSuchVersion", 404, "The specified version does not exist."),
     NOT_IMPLEMENTED("NotImplemented", 501, "A header you provided implies functionality that is not implemented"),
     NOT_MODIFIED("NotModified", 304, "Not Modified"),
+    OBJECT_LOST("ObjectLost", 410, "The data of this object were lost with their disks. Upload it again or delete it."),
     OBJECT_NOT_APPENDABLE(
             "ObjectNotAppendable", 409, "The object was not created by an append, so nothing can be appended to it."),
     OPERATION_ABORTED(

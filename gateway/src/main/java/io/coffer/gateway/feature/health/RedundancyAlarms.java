@@ -40,7 +40,7 @@ final class RedundancyAlarms {
                 AlarmKind.VOLUMES_UNAVAILABLE,
                 status.unavailable(),
                 "Some objects may be unreadable.",
-                "Bring back the nodes and disks that are down. 'coffer admin verify' lists the affected objects.");
+                "Bring back the nodes and disks that are down. 'coffer admin verify' lists the affected objects. If the disks are lost, declare them lost and run 'coffer admin volume lost'.");
         volumes(
                 AlarmKind.VOLUMES_AT_RISK,
                 status.atRisk(),

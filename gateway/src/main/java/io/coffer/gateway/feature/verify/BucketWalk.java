@@ -1,5 +1,6 @@
 package io.coffer.gateway.feature.verify;
 
+import io.coffer.common.metadata.bucket.BucketQuery;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.id.UploadId;
 import io.coffer.common.id.VersionId;
@@ -29,11 +30,17 @@ final class BucketWalk {
     private final MetadataService metadata;
     private final BucketLister lister;
     private final String prefix;
-    private final SubjectCheck subjects;
+    private final Visitor subjects;
     private final Allowance allowance;
     private final Report report;
 
-    BucketWalk(MetadataService metadata, String prefix, SubjectCheck subjects, Allowance allowance, Report report) {
+    /** Examines the versions and parts that have bytes. */
+    interface Visitor {
+        /** Continues with a subject. Returns its progress when the page's budget is spent, or null when it is done. */
+        @Nullable Unfinished check(Bucket bucket, Subject subject, Unfinished from) throws RequestException;
+    }
+
+    BucketWalk(MetadataService metadata, String prefix, Visitor subjects, Allowance allowance, Report report) {
         this.metadata = metadata;
         this.lister = new BucketLister(metadata);
         this.prefix = prefix;
@@ -58,6 +65,28 @@ final class BucketWalk {
             }
             allowance.step();
             return null;
+        }
+    }
+
+    /** Like {@link #walk}, but continues with the following buckets. The empty name stands for the place before the first. */
+    @Nullable InBucket walkAll(InBucket from) throws RequestException {
+        InBucket at = from;
+        while (at != null && !allowance.isSpent()) {
+            String name = at.name();
+            at = name.isEmpty() ? null : walk(at);
+            if (at == null) {
+                at = bucketAfter(name);
+            }
+        }
+        return at;
+    }
+
+    private @Nullable InBucket bucketAfter(String name) throws RequestException {
+        try {
+            List<Bucket> next = metadata.query(new BucketQuery.ListBuckets(null, "", name, "", 1)).buckets();
+            return next.isEmpty() ? null : InBucket.start(next.getFirst().qualifiedName());
+        } catch (RefusedException e) {
+            throw Refusals.toS3(e);
         }
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Checks the bytes of versions and parts, during one page. Damage only counts if the metadata still name the extent after it was found, and
  * again before the verdict: an object may have been deleted, overwritten or coded anew meanwhile. Used by one thread.
  */
-final class SubjectCheck {
+final class SubjectCheck implements BucketWalk.Visitor {
     private final Lookups lookups;
     private final ExtentCheck extents;
     private final Allowance allowance;
@@ -25,9 +25,8 @@ final class SubjectCheck {
         this.report = report;
     }
 
-    /** Goes on with a subject. Returns how far it is when the page's budget is spent, or null when it is done. */
-    @Nullable
-    Unfinished check(Bucket bucket, Subject subject, Unfinished from) throws RequestException {
+    @Override
+public @Nullable Unfinished check(Bucket bucket, Subject subject, Unfinished from) throws RequestException {
         Unfinished at = from;
         while (true) {
             if (at.offset() >= subject.size()) {

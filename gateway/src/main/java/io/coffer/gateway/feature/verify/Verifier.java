@@ -64,6 +64,11 @@ public final class Verifier {
         this.lookups = new Lookups(metadata);
     }
 
+    /** The walk that lists the objects of volumes beyond repair. */
+    public LostVolumes lostVolumes() {
+        return new LostVolumes(metadata, maps, stores, () -> new Allowance(ticker, budget));
+    }
+
     /** Where a verification begins. NoSuchBucket if the scope names none. */
     public Cursor begin(VerifyScope scope) throws RequestException {
         // The empty name stands for the place before the first bucket.
@@ -100,13 +105,9 @@ public final class Verifier {
 
         InBucket inBucket = cursor.inBucket();
         OnDisk onDisk = cursor.onDisk();
-        while (inBucket != null && !allowance.isSpent()) {
-            String name = inBucket.name();
-            inBucket = name.isEmpty() ? null : bucketWalk.walk(inBucket);
-            if (inBucket == null && scope.everything()) {
-                inBucket = bucketAfter(name);
-                onDisk = inBucket == null ? diskWalk.diskAfter(null) : null;
-            }
+        if (inBucket != null) {
+            inBucket = scope.everything() ? bucketWalk.walkAll(inBucket) : bucketWalk.walk(inBucket);
+            onDisk = inBucket == null && scope.everything() ? diskWalk.diskAfter(null) : null;
         }
         while (onDisk != null && !allowance.isSpent()) {
             onDisk = diskWalk.step(onDisk);
@@ -114,15 +115,5 @@ public final class Verifier {
         }
         boolean done = inBucket == null && onDisk == null;
         return new Page(report, done ? null : new Cursor(cursor.run(), scope, inBucket, onDisk));
-    }
-
-    private @Nullable InBucket bucketAfter(String name) throws RequestException {
-        try {
-            List<Bucket> next = metadata.query(new BucketQuery.ListBuckets(null, "", name, "", 1))
-                    .buckets();
-            return next.isEmpty() ? null : InBucket.start(next.getFirst().qualifiedName());
-        } catch (RefusedException e) {
-            throw Refusals.toS3(e);
-        }
     }
 }

@@ -121,6 +121,11 @@ public final class ExtentReader {
         }
     }
 
+    /** Whether an operator has given up the volume of an extent that an object still names. No other volume leaves the map while it is in use. */
+    public boolean isGivenUp(ExtentSlice slice) throws RequestException {
+        return !places.maps().get().volumes().containsKey(slice.volume()) && !places.maps().refresh().volumes().containsKey(slice.volume());
+    }
+
     private static boolean isRemote(ClusterMap map, Volume volume) {
         Node node = map.nodes().get(volume.members().getFirst().node());
         return node != null && !node.address().isEmpty();

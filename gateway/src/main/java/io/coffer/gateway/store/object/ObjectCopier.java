@@ -77,11 +77,11 @@ final class ObjectCopier {
         if (length == 0) {
             return new StoredBody(0, new Payload.Inline(ByteBuffer.allocate(0)), () -> {});
         }
-        if (!shares(source, target.bucket(), target.key(), encryption)) {
-            return copy(source, find(source, offset, length), target, encryption, digests);
+        ObjectReply found = find(source, offset, length);
+if (!shares(source, target.bucket(), target.key(), encryption)) { return copy(source, found, target, encryption, digests);
         }
         if (digests != null) {
-            read(source, find(source, offset, length), encryption, digests);
+            read(source, found, encryption, digests);
         }
         return new StoredBody(length, shared(source, offset, length), () -> {});
     }
@@ -184,9 +184,9 @@ final class ObjectCopier {
     private ObjectReply find(SourceVersion source, long offset, long length) throws RefusedException, RequestException {
         ObjectReply found = ask(source, new Window.Range(offset, length));
         if (found.length() != length) {
-            throw new RefusedException(Refusal.SOURCE_CHANGED);
-        }
-        return found;
+            throw new RefusedException(Refusal.SOURCE_CHANGED); }
+reader.requireNotLost(found);
+return found;
     }
 
     private ObjectReply ask(SourceVersion source, Window window) throws RefusedException, RequestException {

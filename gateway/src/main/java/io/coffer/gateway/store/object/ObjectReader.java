@@ -1,5 +1,7 @@
 package io.coffer.gateway.store.object;
 
+import io.coffer.common.metadata.object.DataRun;
+import io.coffer.common.metadata.object.ExtentSlice;
 import io.coffer.common.chunk.ChunkError;
 import io.coffer.common.chunk.ChunkException;
 import io.coffer.common.io.BufferPool;
@@ -59,7 +61,8 @@ public final class ObjectReader {
      */
     public S3Response.Body body(Bucket bucket, String key, ObjectReply found, @Nullable DataKeys keys)
             throws RequestException {
-        if (buffers.isCrowded()) {
+        requireNotLost(found);
+if (buffers.isCrowded()) {
             throw new RequestException(RequestError.SLOW_DOWN);
         }
         try {
@@ -73,6 +76,15 @@ public final class ObjectReader {
                     later ? " now" : "",
                     e.getMessage());
             throw new RequestException(later ? RequestError.SLOW_DOWN : RequestError.INTERNAL_ERROR);
+        }
+    }
+
+    /** @throws RequestException ObjectLost if one of the runs that {@code found} includes is in a volume that was given up */
+    void requireNotLost(ObjectReply found) throws RequestException {
+        for (DataRun run : found.runs()) {
+            if (run instanceof DataRun.ExtentRun(ExtentSlice slice) && extents.isGivenUp(slice)) {
+                throw new RequestException(RequestError.OBJECT_LOST);
+            }
         }
     }
 

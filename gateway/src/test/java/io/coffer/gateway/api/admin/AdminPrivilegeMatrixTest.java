@@ -216,6 +216,9 @@ final class AdminPrivilegeMatrixTest extends TenantsFixture {
             FOR       POST rebalance/plan {}
             FO        PUT rebalance {"prefer":"spread"}
             FO        POST verify {}
+            FOR       GET lost-volumes
+            FO        POST lost-volumes/objects {}
+            FO        POST volumes/7/give-up {}
             FOR       GET nodes
             FO        POST nodes/n/drain
             FO        POST nodes/n/undrain

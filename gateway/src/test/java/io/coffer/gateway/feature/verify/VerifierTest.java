@@ -66,22 +66,14 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Verdicts on replicated and coded objects. Every page is one step long, so that each test also goes through all kinds of cursor. */
-class VerifierTest {
-    private static final AccountId OWNER = new AccountId("000000000001");
-    private static final GroupId GROUP = GroupId.ONLY_BUCKETS;
+class VerifierTest extends ShelvedObjects {
+    VerifierTest() {
+ super(KnownVersions.ERASURE_CODES);
+}
+
     private static final VerifyScope EVERYTHING = new VerifyScope("", "", false);
     private static final int TWO_ROWS = 2 * Striping.CELL_BYTES + 1001;
 
-    @AutoClose
-    private final MemoryMetadata group = upgraded();
-
-    private final Random random = new Random(7);
-    private final ShelvedChunks store = new ShelvedChunks();
-    private final MetadataService metadata =
-            new MetadataService(group, InstantSource.system(), () -> random, Duration.ofSeconds(10));
-    private final Bucket bucket = bucket(1, "bucket", Versioning.ENABLED);
-    private final Volume copies = volume(new ProtectionScheme.Replicated(3));
-    private final Volume coded = volume(new ProtectionScheme.ErasureCoded(2, 2));
     private final List<Report> pages = new ArrayList<>();
     private int stepsPerPage = 1;
 
@@ -345,140 +337,5 @@ class VerifierTest {
 
     private List<DiskFinding> onDisks() {
         return pages.stream().flatMap(page -> page.disks().stream()).toList();
-    }
-
-    private static MemoryMetadata upgraded() {
-        MemoryMetadata group = new MemoryMetadata(WallClock.SYSTEM);
-        for (int version = 2; version <= KnownVersions.ERASURE_CODES; version++) {
-            group.tell(new ClusterCommand.RaiseClusterVersion(version));
-            group.tell(GROUP, new RaiseGroupVersion(version));
-        }
-        return group;
-    }
-
-    private Bucket bucket(int id, String name, Versioning versioning) {
-        List<Partition> only = List.of(new Partition(new PartitionId(id), "", "", GROUP, 1));
-        return group.given()
-                .bucket(new Bucket(
-                        new BucketId(id), name, OWNER, "us-east-1", 0, Bucket.State.ACTIVE, versioning, "", only));
-    }
-
-    private static PartitionRef ref(Bucket bucket) {
-        return MetadataService.ref(bucket, bucket.partitions().getFirst());
-    }
-
-    private Member member() {
-        int number = group.map().nodes().size();
-        Member member = new Member(new NodeId(new UUID(1, number)), new DiskId(new UUID(2, number)));
-        group.given().node(new Node(member.node(), "s/r/" + number, "host:" + number));
-        group.given().disk(new Disk(member.disk(), member.node(), "/d", Disk.State.HEALTHY, 1 << 30, 1 << 30));
-        return member;
-    }
-
-    private Volume volume(ProtectionScheme scheme) {
-        List<Member> members =
-                Stream.generate(this::member).limit(scheme.width()).toList();
-        Volume volume = new Volume(
-                new VolumeId(group.map().volumes().size() + 1),
-                1,
-                scheme.toString(),
-                scheme,
-                Volume.State.OPEN,
-                members);
-        group.given().volume(volume);
-        return volume;
-    }
-
-    private ExtentSlice extent(Volume volume, int length) {
-        byte[] bytes = new byte[length];
-        random.nextBytes(bytes);
-        return shelve(volume, bytes, length, System.currentTimeMillis());
-    }
-
-    /** Puts an extent's chunks on their members. Bytes beyond {@code length} go into the padding. */
-    private ExtentSlice shelve(Volume volume, byte[] bytes, int length, long bornMillis) {
-        return shelve(volume, bytes, length, ExtentId.create(bornMillis, random));
-    }
-
-    private ExtentSlice shelve(Volume volume, byte[] bytes, int length, ExtentId id) {
-        ExtentSlice slice = new ExtentSlice(id, volume.id(), GROUP, length, 0, length);
-        ByteBuffer[] chunks = new ByteBuffer[volume.members().size()];
-        Arrays.setAll(chunks, _ -> ByteBuffer.wrap(bytes.clone()));
-        if (volume.scheme() instanceof ProtectionScheme.ErasureCoded code) {
-            Striping striping = new Striping(length, code.data());
-            Arrays.setAll(chunks, _ -> ByteBuffer.allocate((int) striping.chunkLength()));
-            for (int position = 0; position < bytes.length; position++) {
-                Striping.Place place = striping.locate(position);
-                chunks[place.index()].put((int) place.chunkOffset(), bytes[position]);
-            }
-            ErasureCode.of(code)
-                    .encode(Arrays.copyOf(chunks, code.data()), Arrays.copyOfRange(chunks, code.data(), chunks.length));
-        }
-        for (int index = 0; index < chunks.length; index++) {
-            store.put(descriptor(volume, slice, index, chunks[index].capacity()), chunks[index].array());
-        }
-        return slice;
-    }
-
-    private static ChunkDescriptor descriptor(Volume volume, ExtentSlice slice, int index, int length) {
-        ChunkAddress address = new ChunkAddress(
-                volume.members().get(index).disk(), volume.id(), volume.epoch(), slice.extent(), index);
-        return new ChunkDescriptor(address, volume.scheme(), length, slice.extentLength());
-    }
-
-    private ShelvedChunks.Place place(ExtentSlice slice, int index) {
-        return ShelvedChunks.Place.of(descriptor(group.map().volumes().get(slice.volume()), slice, index, 0)
-                .address());
-    }
-
-    private ShelvedChunks.Place remove(ExtentSlice slice, int index) {
-        store.bytes.remove(place(slice, index));
-        return place(slice, index);
-    }
-
-    private VersionId put(String key, ExtentSlice... slices) {
-        return put(
-                bucket,
-                key,
-                Stream.of(slices).mapToLong(ExtentSlice::length).sum(),
-                new Payload.Extents(List.of(slices)));
-    }
-
-    private VersionId put(Bucket into, String key, long size, Payload payload) {
-        return group.tell(
-                        GROUP,
-                        new ObjectCommand.PutObject(
-                                ref(into),
-                                key,
-                                OWNER,
-                                TestGroup.ETAG,
-                                size,
-                                null,
-                                ObjectAttributes.EMPTY,
-                                payload,
-                                WriteCondition.NONE,
-                                into.versioning()))
-                .version();
-    }
-
-    private void delete(String key, @Nullable VersionSelector version) {
-        group.tell(
-                GROUP,
-                new ObjectCommand.DeleteObject(ref(bucket), TestGroup.target(key, version), Versioning.ENABLED, OWNER));
-    }
-
-    private void upload(String key, ExtentSlice... parts) {
-        UploadId upload = UploadId.create(System.currentTimeMillis(), random);
-        group.tell(
-                GROUP,
-                new UploadCommand.CreateUpload(
-                        ref(bucket), key, upload, OWNER, OWNER, ObjectAttributes.EMPTY, null, null));
-        for (int i = 0; i < parts.length; i++) {
-            Payload payload = new Payload.Extents(List.of(parts[i]));
-            group.tell(
-                    GROUP,
-                    new UploadCommand.PutPart(
-                            ref(bucket), key, upload, i + 1, TestGroup.ETAG, parts[i].length(), null, payload));
-        }
     }
 }

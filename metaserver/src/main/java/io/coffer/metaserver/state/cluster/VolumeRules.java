@@ -1,5 +1,7 @@
 package io.coffer.metaserver.state.cluster;
 
+import io.coffer.common.cluster.ClusterMap;
+import io.coffer.common.cluster.VolumeLoss;
 import io.coffer.common.cluster.KnownVersions;
 import io.coffer.common.cluster.Member;
 import io.coffer.common.cluster.ProtectionScheme;
@@ -44,7 +46,8 @@ public final class VolumeRules {
             case VolumeCommand.CreateVolume c -> create(tx, c);
             case VolumeCommand.UpdateVolume c -> update(tx, c);
             case VolumeCommand.DeleteVolume c -> delete(tx, c);
-            case VolumeCommand.MarkBehind c -> markBehind(tx, c);
+            case VolumeCommand.GiveUpVolume c -> giveUp(tx, c);
+case VolumeCommand.MarkBehind c -> markBehind(tx, c);
             case VolumeCommand.MemberCaughtUp c -> caughtUp(tx, stamp, c);
         };
     }
@@ -129,6 +132,16 @@ public final class VolumeRules {
         }
         MapRows.delete(tx, ClusterRows.VOLUMES, ClusterRows.volume(volume.id()));
         return Reply.DONE;
+    }
+
+    /** A disk may have returned since the sender looked, and that does not change the epoch. */
+    static Reply giveUp(Transaction tx, VolumeCommand.GiveUpVolume c) throws RefusedException {
+        Volume volume = find(tx, c.volume());
+        ClusterMap hardware = ClusterMap.of(0, tx.all(ClusterRows.NODES, Keys.letter('n')), tx.all(ClusterRows.DISKS, Keys.letter('d')), List.of());
+        if (volume != null && !VolumeLoss.isBeyondRepair(hardware, volume)) {
+            throw new RefusedException(Refusal.STALE_EPOCH, Long.toString(volume.epoch()));
+        }
+        return delete(tx, new VolumeCommand.DeleteVolume(c.volume(), c.expectedEpoch()));
     }
 
     private static boolean hasMoreCopies(Volume existing, Volume wanted) {

@@ -30,7 +30,8 @@ public final class ClusterRoutes {
                         tokens(new TokenOperations(parts)),
                         disks(disks, orphans),
                         DrainRoutes.of(parts),
-                        backups(backups),
+                        new LostVolumeOperations(parts).routes(),
+backups(backups),
                         jobs(new JobOperations(parts.metadata())),
                         upgrades(new UpgradeOperations(parts.metadata(), parts.copied(), parts.health()::backups)))
                 .flatMap(List::stream)

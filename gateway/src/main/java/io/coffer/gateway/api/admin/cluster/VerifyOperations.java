@@ -95,10 +95,7 @@ final class VerifyOperations {
                 report.affected().stream().map(ListedObject::of).toList(),
                 report.disks(),
                 next == null ? "" : place(next),
-                next == null
-                        ? ""
-                        : Base64.getUrlEncoder()
-                                .encodeToString(JsonMapper.shared().writeValueAsBytes(next)));
+                PageTokens.of(next));
     }
 
     private Cursor cursor(AdminRequest request) throws AdminException, RequestException {
@@ -114,15 +111,8 @@ final class VerifyOperations {
         if (token.isEmpty()) {
             return begin(scope);
         }
-        try {
-            Cursor cursor = JsonReader.value(Base64.getUrlDecoder().decode(token), Cursor.class);
-            if (cursor != null && cursor.scope().equals(scope)) {
-                return cursor;
-            }
-        } catch (IllegalArgumentException | JsonException e) {
-            // Said below.
-        }
-        throw AdminException.invalid("'after' is not the 'next' of a page with the same bucket, prefix and mode");
+        return PageTokens.parse(token, Cursor.class).filter(cursor -> cursor.scope().equals(scope))
+            .orElseThrow(() -> AdminException.invalid("'after' is not the 'next' of a page with the same bucket, prefix and mode"));
     }
 
     private Cursor begin(VerifyScope scope) throws AdminException, RequestException {

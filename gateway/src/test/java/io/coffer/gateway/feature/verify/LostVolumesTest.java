@@ -1,0 +1,168 @@
+package io.coffer.gateway.feature.verify;
+
+import io.coffer.common.metadata.cluster.MissedWrite;
+import io.coffer.common.metadata.RefusedException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.coffer.common.chunk.ChunkAddress;
+import io.coffer.common.chunk.ChunkDescriptor;
+import io.coffer.common.chunk.ChunkError;
+import io.coffer.common.cluster.Disk;
+import io.coffer.common.cluster.KnownVersions;
+import io.coffer.common.cluster.Member;
+import io.coffer.common.cluster.Node;
+import io.coffer.common.cluster.ProtectionScheme;
+import io.coffer.common.cluster.Volume;
+import io.coffer.common.cluster.VolumeKind;
+import io.coffer.common.erasure.ErasureCode;
+import io.coffer.common.erasure.Striping;
+import io.coffer.common.id.AccountId;
+import io.coffer.common.id.BucketId;
+import io.coffer.common.id.DiskId;
+import io.coffer.common.id.ExtentId;
+import io.coffer.common.id.GroupId;
+import io.coffer.common.id.NodeId;
+import io.coffer.common.id.PartitionId;
+import io.coffer.common.id.UploadId;
+import io.coffer.common.id.VersionId;
+import io.coffer.common.id.VolumeId;
+import io.coffer.common.metadata.bucket.Bucket;
+import io.coffer.common.metadata.bucket.Partition;
+import io.coffer.common.metadata.bucket.PartitionRef;
+import io.coffer.common.metadata.bucket.Versioning;
+import io.coffer.common.metadata.cluster.ClusterCommand;
+import io.coffer.common.metadata.cluster.RaiseGroupVersion;
+import io.coffer.common.metadata.object.ExtentSlice;
+import io.coffer.common.metadata.object.ObjectAttributes;
+import io.coffer.common.metadata.object.ObjectCommand;
+import io.coffer.common.metadata.object.Payload;
+import io.coffer.common.metadata.object.VersionSelector;
+import io.coffer.common.metadata.object.WriteCondition;
+import io.coffer.common.metadata.standin.ReplaceStandIn;
+import io.coffer.common.metadata.upload.UploadCommand;
+import io.coffer.common.time.Ticker;
+import io.coffer.common.time.WallClock;
+import io.coffer.gateway.core.error.RequestException;
+import io.coffer.gateway.feature.verify.ChunkFault.State;
+import io.coffer.gateway.feature.verify.Report.Count;
+import io.coffer.gateway.feature.verify.Report.DiskFinding;
+import io.coffer.gateway.store.metadata.ClusterMapCache;
+import io.coffer.gateway.store.metadata.MetadataService;
+import io.coffer.metaserver.machine.TestGroup;
+import io.coffer.metaserver.memory.MemoryMetadata;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import io.coffer.common.metadata.cluster.NodeCommand;
+import io.coffer.common.metadata.cluster.VolumeCommand;
+
+/** Every page is one step long, so that each listing passes through many cursors. */
+class LostVolumesTest extends ShelvedObjects {
+    private final LostVolumes volumes = new Verifier(metadata, new ClusterMapCache(metadata, InstantSource.system()), _ -> Optional.of(store), Ticker.SYSTEM, random,
+            new Verifier.Budget(Duration.ofHours(1), 1)).lostVolumes();
+
+    LostVolumesTest() {
+        super(KnownVersions.DISK_FAULTS);
+    }
+
+    private void register(Member member, String path, Disk.State state) {
+        group.tell(new NodeCommand.RegisterDisk(new Disk(member.disk(), member.node(), path, state, 1, 1), 0));
+    }
+
+    private void declareLost(Volume volume, int... slots) {
+        for (int slot : slots) {
+            register(volume.members().get(slot), "", Disk.State.FAILED);
+            store.refusing.put(volume.members().get(slot).disk(), ChunkError.DISK_FAILED);
+        }
+    }
+
+    private List<String> list() throws Exception {
+        LostVolumes.Page page = volumes.first();
+        List<LostObject> all = new ArrayList<>(page.objects());
+        while (page.next() != null) {
+            page = volumes.page(page.next());
+            all.addAll(page.objects());
+        }
+        return all.stream().map(object -> object.state() + " " + object.subject().key()).toList();
+    }
+
+    private void assertRefused(Volume volume, boolean discard, String code) {
+        assertThatThrownBy(() -> volumes.giveUp(volume.id(), discard))
+                .isInstanceOfSatisfying(GiveUpRefusal.class, refusal -> assertThat(refusal.code()).isEqualTo(code));
+        assertThat(group.map().volumes()).containsKey(volume.id());
+    }
+
+    @Test
+    void aVolumeIsGivenUpOnlyAfterItsDisksWereDeclaredLostAndItsObjectsListed() throws Exception {
+        put("elsewhere", extent(coded, 10));
+        put("old", extent(copies, 10));
+        put("old", extent(coded, 10));
+        put("partly", extent(coded, 10), extent(copies, 10), extent(copies, 10));
+        upload("open", extent(copies, 10));
+        declareLost(copies, 0, 1);
+        Member last = copies.members().get(2);
+        group.tell(new NodeCommand.SetNodeState(last.node(), Node.State.LOST));
+        register(last, "/d", Disk.State.FAILED);
+        assertThat(list()).isEmpty();
+        assertRefused(copies, true, "VolumeNotLost");
+
+        declareLost(copies, 2);
+        assertRefused(copies, true, "ObjectsNotListed");
+        assertThat(volumes.first().next()).isNotNull();
+        assertRefused(copies, true, "ObjectsNotListed");
+        assertThat(list()).containsExactly("LOST old", "LOST partly", "LOST open");
+        assertThat(volumes.giveUp(copies.id(), false).lost()).isEqualTo(3);
+        assertThat(group.map().volumes()).containsOnlyKeys(coded.id());
+        group.tell(new NodeCommand.RemoveNode(last.node()));
+    }
+
+    @Test
+    void aDiskThatReturnsAtTheLastMomentStopsTheCommand() throws Exception {
+        declareLost(copies, 0, 1, 2);
+        list();
+        register(copies.members().getFirst(), "/d", Disk.State.HEALTHY);
+        long epoch = group.map().volumes().get(copies.id()).epoch();
+        assertThatThrownBy(() -> metadata.submit(new VolumeCommand.GiveUpVolume(copies.id(), epoch))).isInstanceOf(RefusedException.class);
+        assertThat(group.map().volumes()).containsKey(copies.id());
+    }
+
+    @Test
+    void readableObjectsAreLostOnlyOnDemand() throws Exception {
+        put("readable", extent(coded, 10));
+        ExtentSlice missed = extent(coded, 10);
+        declareLost(coded, 0, 1);
+        group.tell(new VolumeCommand.MarkBehind(List.of(new MissedWrite(coded.id(), 1, 2, 1000))));
+        put("missed", missed);
+        assertThat(list()).containsExactly("READABLE missed", "READABLE readable");
+        assertRefused(coded, true, "ObjectsReadable");
+
+        remove(missed, 2);
+        store.refusing.put(coded.members().get(3).disk(), ChunkError.UNAVAILABLE);
+        assertThat(list()).containsExactly("LOST missed", "UNKNOWN readable");
+        assertRefused(coded, true, "VolumeNotLost");
+
+        store.refusing.remove(coded.members().get(3).disk());
+        assertThat(list()).containsExactly("LOST missed", "READABLE readable");
+        assertRefused(coded, false, "ObjectsReadable");
+        assertThatThrownBy(() -> put("late", extent(coded, 10))).hasStackTraceContaining("takes no new extents");
+
+        group.tell(new VolumeCommand.MarkBehind(List.of(new MissedWrite(coded.id(), 2, 3, 1000))));
+        assertRefused(coded, true, "ObjectsNotListed");
+        list();
+        assertThat(volumes.giveUp(coded.id(), true).readable()).isEqualTo(1);
+    }
+}
